@@ -16,8 +16,8 @@ type PseudonymizeAudit struct {
 	Entries []AuditEntry // only their classes and ids are used
 }
 
-// AuditPseudonym returns the pseudonym of an erased user. It is a hash, so anyone who knows the id can still find the
-// entries.
+// AuditPseudonym returns the pseudonym of an erased user. The pseudonym is a hash of the user's id, so anyone who knows
+// the id can still find the user's audit log entries.
 func AuditPseudonym(user string) string {
 	sum := sha256.Sum256([]byte(user))
 	return "erased:" + hex.EncodeToString(sum[:8])
@@ -54,8 +54,8 @@ func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result { //no
 }
 
 // replace pseudonymizes the user's id in a target, which is a list of NAME=VALUE pairs. It changes only the pairs named
-// "user" and "as", and leaves existing pseudonyms alone. Otherwise an app could hide any value by erasing a made-up
-// user with that value as the id.
+// "user" and "as", and leaves existing pseudonyms alone. Without these two restrictions, an app could hide any value in
+// the audit log: it would only have to erase a made-up user whose id is that value.
 func (c *PseudonymizeAudit) replace(target string) string {
 	pairs := strings.Split(target, " ")
 	for i, pair := range pairs {

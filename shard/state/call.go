@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A voice or video call is stored as one row of its conversation. A step is a change of its state: the start, an
+// A voice or video call is stored as one row of its conversation. A step is a change of the call's state: the start, an
 // answer, a cancellation or a timeout. Each step appends an entry without content to the conversation's log, and
-// notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, it adds a message
-// to the conversation, the call record (call_record.go). The call's row then stays for callKeptMillis.
+// notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, a message about the
+// call is added to the conversation. That message is the call record (call_record.go). The call's row then stays for at
+// most callKeptMillis.
 
 // Limits of calls.
 const (
@@ -62,8 +63,9 @@ func (e *Entry) CallStep() (id string, now CallState) {
 	return string(e.Changed), CallRinging + CallState(e.Kind-EntryCallStarted)
 }
 
-// OnlyForActor reports whether the entry is a step of a call that was silently dropped because the invitee blocks the
-// caller. Only the user who made the step may see it. Such entries use the field Expired as their flag.
+// OnlyForActor reports whether the entry is a step of a dropped call. A call is silently dropped if the invitee in a
+// direct chat blocks the caller. Only the user who made the step is allowed to see such an entry. The entry is marked
+// by its field Expired.
 func (e *Entry) OnlyForActor() bool { return e.Kind.IsCallStep() && e.Expired }
 
 // Invitee is a user who was invited to a call.
@@ -72,8 +74,8 @@ type Invitee struct {
 	State CallState
 	Data  string // the data of their answer, or of the caller's cancellation
 
-	// Blocked is set if the invitee blocks the caller. The call is hidden from the invitee. To the caller it seems to
-	// ring, so that the block stays private. It needs format level 18.
+	// Blocked is set if the invitee blocks the caller. The call is then hidden from the invitee. To the caller, the
+	// call seems to ring, so that the block stays private. This field needs format level 18.
 	Blocked bool `json:",omitempty"`
 }
 
@@ -114,7 +116,7 @@ type Call struct {
 
 	Caller            wire.UserID
 	Invitees          []Invitee
-	Offset            wire.Offset // the offset of its first log entry
+	Offset            wire.Offset // the offset of the call's first log entry
 	Started, Deadline int64       // milliseconds since 1970
 	Dropped           bool        // in a direct chat: the invitee blocks the caller, so only the caller sees the call
 	Face              Face        `json:",omitzero"` // the caller's name and avatar, kept for the call record; from format level 18
@@ -201,15 +203,15 @@ type callStep struct {
 	state CallState
 	data  string
 
-	noRecord bool // the caller is banned from the app
+	noRecord bool // write no call record, because the caller is banned from the app
 }
 
 // advance applies a step that has already been validated. It logs the step, stores the call, notifies the users, and
 // returns the offset of the log entry.
 func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 	for i := range c.Invitees {
-		if one := &c.Invitees[i]; one.State == CallRinging && slices.Contains(step.users, one.User) {
-			one.State, one.Data = step.state, step.data
+		if invitee := &c.Invitees[i]; invitee.State == CallRinging && slices.Contains(step.users, invitee.User) {
+			invitee.State, invitee.Data = step.state, step.data
 		}
 	}
 	conv.info.Patched = conv.info.nextChangeTime(t.Stamp)

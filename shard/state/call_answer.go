@@ -7,7 +7,7 @@ import (
 )
 
 // AnswerCall accepts or rejects a call on behalf of the acting user, or lets the caller cancel all invitations that are
-// still ringing. The first answer wins, and a later one is refused with Conflict.
+// still ringing. Each invitee's first answer wins. A later answer from the same invitee is refused with Conflict.
 type AnswerCall struct {
 	CallRef
 
@@ -65,8 +65,8 @@ func (c *AnswerCall) find(t *txn, conv *conversation) (*Call, kernel.Result) {
 	return call, kernel.Result{}
 }
 
-// invitees returns the invitees whose state the command changes. It checks the deadline itself, because timers can run
-// late.
+// invitees returns the invitees whose state the command changes. It also checks the call's deadline, because the timer
+// that times out the call can run late.
 func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result) {
 	switch actor, cancels := t.Header.Actor, c.State == CallCancelled; {
 	case cancels && actor != "" && actor != call.Caller:

@@ -8,9 +8,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices do not subscribe to all conversations, so calls reach them through their user's log. That log may be in
-// another shard, so the change is sent through the outbox, the durable queue between slots. A new outbox row replaces
-// any undelivered row for the same conversation and user, so it must also carry that row's call ids.
+// Devices do not subscribe to all conversations, so a device receives changes of calls through its user's log. That log
+// might be in another shard, so each change is sent through the outbox, the durable queue between slots. A new outbox
+// row replaces any undelivered row for the same conversation and user. The new row must therefore also carry the call
+// ids of the row that it replaces.
 
 // maxUndeliveredCalls bounds the call ids in one outbox row. Once a row has this many, new calls are refused. The ids
 // of calls that are already ringing can still be added.
@@ -28,7 +29,7 @@ func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 	if conv.head.flags&headGone == 0 {
 		ringing = ringingCalls(t, conv.scope)
 	}
-	atLevel18 := t.AtLevel(notificationsLevel) // then OnlineOnly calls count too, so that blocks and bans can stop them
+	atLevel18 := t.AtLevel(notificationsLevel) // from level 18, OnlineOnly calls count as ringing too, so that blocks and bans can stop them
 	for _, user := range users {
 		ids := undeliveredCalls(t, conv, user)
 		if !slices.Contains(ids, c.ID) {
@@ -49,8 +50,9 @@ func undeliveredCalls(t *txn, conv *conversation, user wire.UserID) []string {
 	return strings.Fields(string(n.Body))
 }
 
-// userCalls is a row in a user's slot that marks a conversation in which the user has a ringing call. A timer deletes
-// the row, because below format level 18 a destroyed conversation does not report the end of its calls.
+// userCalls is a row in a user's slot. It marks a conversation in which the user has a ringing call. Below format level
+// 18, a destroyed conversation does not report the end of its calls, so the row could stay forever. A timer therefore
+// deletes the row once no call can still be ringing.
 type userCalls struct{ Expires int64 }
 
 func (u *userCalls) fields(f *fieldCodec) { f.values(&u.Expires) }

@@ -10,8 +10,8 @@ import (
 // MissedCallText is the text of the record of a call that nobody answered.
 const MissedCallText = "[missed call]"
 
-// writeRecord writes the call record: a message from the caller about a call that has stopped ringing. Its text is a
-// fallback for clients that do not support calls. face is the caller's name and avatar.
+// writeRecord writes the call record: a message from the caller about a call that has stopped ringing. The message's
+// text is a fallback for clients that do not support calls. The parameter face is the caller's name and avatar.
 func (c *Call) writeRecord(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return
@@ -45,7 +45,8 @@ func (c *Call) wasAnswered() bool {
 }
 
 // setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
-// format level 18 the rule differs. All members are notified if nobody answered, and no member is notified otherwise.
+// format level 18 an older rule applies: all members are notified if nobody answered, and no member is notified
+// otherwise.
 func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
 	switch atLevel18 := t.AtLevel(notificationsLevel); {
@@ -60,8 +61,9 @@ func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 // maxJoinScan bounds the log entries that are read at the end of a call to check whether someone has joined.
 const maxJoinScan = 1000
 
-// predatesMembers reports whether members may have joined since the call began. Such members could read the call
-// record, but must not see the call's data. It returns false if new members may read all history anyway.
+// predatesMembers reports whether members might have joined since the call began. Such members are able to read the
+// call record, but must not see the call's data. The function returns false if the policy lets new members read all
+// history anyway.
 func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	if conv.info.Policy.Past {
 		return false
@@ -79,7 +81,8 @@ func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	return joined
 }
 
-// refuseRecordEdit refuses a user's edit of a call record, because readers trust that the cluster wrote its text.
+// refuseRecordEdit refuses a user's edit of a call record, because readers trust that the cluster wrote the record's
+// text.
 func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
 	if m.Is(TraitCall) && t.Header.Actor != "" && t.AtLevel(notificationsLevel) {
 		return kernel.Refuse(kernel.Forbidden, "the record of a call cannot be edited")

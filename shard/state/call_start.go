@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// StartCall invites members to a call. Result.MessageID is the call's id, and Result.Timestamp its deadline.
+// StartCall invites members to a call. Result.MessageID is the call's id, and Result.Timestamp is the call's deadline.
 type StartCall struct {
 	CallOptions
 
@@ -91,7 +91,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.Result) {
 	users := slices.Clone(distinct(c.Users))
 	if len(users) == 0 {
-		users = conv.someMembers(t, MaxInvitees+2) // the caller, the limit, and one more to detect an excess
+		users = conv.someMembers(t, MaxInvitees+2) // two extra: one for the caller, and one to detect that there are too many invitees
 	}
 	switch users = slices.DeleteFunc(users, func(u wire.UserID) bool { return u == t.Header.Actor }); {
 	case len(users) == 0:
@@ -126,8 +126,8 @@ func checkCallLimits(t *txn, conv *conversation, users []wire.UserID) kernel.Res
 	return kernel.Result{}
 }
 
-// newCallID returns a version 8 UUID, because Apple's CallKit identifies calls by UUID. It is unique across apps, so it
-// can also name a room on a media server that several apps share.
+// newCallID returns a version 8 UUID, because Apple's CallKit identifies calls by UUID. The id is unique across apps,
+// so it can also name a room on a media server that several apps share.
 func newCallID(conv *conversation, stamp int64) string {
 	sum := sha256.Sum256(bin.AppendVarint(conv.scope.Number(nil, tableCall, uint64(conv.head.offset)), stamp))
 	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80

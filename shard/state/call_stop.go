@@ -11,10 +11,11 @@ import (
 // if the conversation is deleted.
 //
 // A user's blocks, and their ban from the whole app, are stored in the user's slot. That slot also lists the
-// conversations in which the user has ringing calls. It sends an [OutboxCallStop] to each of those conversations
-// through the outbox, the durable queue between slots.
+// conversations in which the user has ringing calls. After a block or such a ban, the slot sends an [OutboxCallStop] to
+// each of those conversations through the outbox, the durable queue between slots.
 
-// maxStoppedCallers bounds the blocked callers in one undelivered outbox row. The newest are kept.
+// maxStoppedCallers bounds the blocked callers in one undelivered outbox row. Past this limit, the row keeps the
+// callers who were added last.
 const maxStoppedCallers = 100
 
 // callStop is the body of an [OutboxCallStop].
@@ -28,8 +29,9 @@ func (s *callStop) fields(f *fieldCodec) {
 	listField(f, &s.Blocked)
 }
 
-// stopCallsOf stops the calls that are ringing for a user from blockedCaller, whom they have just blocked. If
-// blockedCaller is empty, the user was banned from the app, and the calls that they have started are stopped instead.
+// stopCallsOf stops the ringing calls from blockedCaller to a user, after the user has blocked that caller. An empty
+// blockedCaller means that the user was banned from the app. In that case, the function stops the calls that the user
+// has started.
 func stopCallsOf(t *txn, user kernel.Scope, blockedCaller wire.UserID) {
 	if !t.AtLevel(notificationsLevel) {
 		return
@@ -113,7 +115,8 @@ func (e *Entry) ReachedUsers() []wire.UserID {
 	return slices.DeleteFunc(slices.Clone(e.Users), e.hidesCallFrom)
 }
 
-// cancelCallsOf cancels the ringing calls that former members have started, in the conversation and its topics.
+// cancelCallsOf cancels the ringing calls that the given former members have started, in the conversation and its
+// topics.
 func (c roster) cancelCallsOf(users []wire.UserID) {
 	if !c.t.AtLevel(notificationsLevel) {
 		return

@@ -9,9 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DirtyMark records that a small conversation (up to [MaxPushedMembers]) has a change that may still be missing from
-// its members' chat lists. The mark is stored atomically with the change. The shard's leader updates the members' rows
-// and then clears the mark. So after a failover, the new leader can finish the work.
+// DirtyMark records that a small conversation has a change that might still be missing from its members' chat lists. A
+// small conversation has at most [MaxPushedMembers] members. The mark is stored atomically with the change. The shard's
+// leader updates the members' chat list rows, and only then clears the mark. So after a failover, the new leader finds
+// the remaining marks and can finish the updates.
 type DirtyMark struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -68,7 +69,7 @@ func (t *txn) markNonce() uint64 {
 }
 
 // markAfterLoss marks a conversation dirty after an operator has accepted the loss of Raft entries
-// (accept_loss_offsets.go). Its members may have received updates for the lost entries.
+// (accept_loss_offsets.go). The members' chat lists might already include changes from the lost entries.
 func (t *txn) markAfterLoss(headKey []byte, h *head) {
 	if s, _, err := kernel.SplitKey(headKey); err == nil && h.isPushed() && h.flags&headGone == 0 {
 		t.Put(s.Key(nil, tableDirty), encodeRow(&dirtyRow{t.markNonce()}))
@@ -84,7 +85,8 @@ func (t *txn) reportMark(s kernel.Scope) {
 	}
 }
 
-// ClearDirty deletes marks of one shard, except those that a later change has replaced.
+// ClearDirty deletes the given marks, which must all belong to one shard. If a conversation has changed again since its
+// mark was read, the newer mark is kept.
 type ClearDirty struct{ Marks []DirtyMark }
 
 func (*ClearDirty) Kind() kernel.Kind        { return kindClearDirty }
@@ -114,8 +116,8 @@ func (c *ClearDirty) apply(t *txn, _ *kernel.Header) (result kernel.Result) {
 	return result
 }
 
-// DirtyMarks returns a page of the shard's marks. startKey is nil for the first page, and then the previous page's
-// result next. After the last page, next is nil.
+// DirtyMarks returns a page of the shard's marks. For the first page, pass nil as startKey. For each later page, pass
+// the key that the previous call returned as next. After the last page, next is nil.
 func (s Chats) DirtyMarks(startKey []byte, limit int) (marks []DirtyMark, next []byte, _ error) {
 	v, err := s.View()
 	if err != nil {

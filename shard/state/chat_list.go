@@ -10,13 +10,13 @@ import (
 )
 
 // A user's chat list is stored in their own slot, with one [ChatRow] for each of their conversations. A row has a copy
-// of the chat's list position and unread counts, its [Standing]. The conversation keeps that copy up to date by sending
-// notes ([chatNote]): see chat_list_update.go. This file uses these terms:
+// of the chat's [Standing], which is the chat's list position and unread counts. The conversation keeps that copy up to
+// date by sending notes ([chatNote]): see chat_list_update.go. This file uses these terms:
 //
 //   - A chat is settled, or cold, if the copy is current.
-//   - Otherwise it is warm, and a reader must query the conversation.
+//   - Otherwise the chat is warm, and a reader must query the conversation.
 //   - The head is the one row that describes the whole list: a [chatList].
-//   - The inbox records in which order the logs of the user's chats have grown: see user_inbox.go.
+//   - The inbox records which of the user's chats have received new log entries, and in what order: see user_inbox.go.
 //
 // The constants are the kinds of a user's rows in tableLists. Each comment shows the rest of the key ("-" if there is
 // none), and then the value.
@@ -59,7 +59,7 @@ type ChatRow struct {
 	Revision uint64      `json:",omitempty"` // the revision of the last note: see [ChatPreview.Revision]
 	Offset   wire.Offset `json:",omitempty"` // the inbox covers the conversation's log up to this offset
 	Noted    uint64      `json:"-"`          // the number of the list change that stored the last note
-	Edited   uint64      `json:"-"`          // the number of the last other list change to this chat
+	Edited   uint64      `json:"-"`          // the number of the last list change to this chat that Noted does not cover
 }
 
 func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted|c.Edited != 0 }
@@ -101,8 +101,9 @@ func (c *ChatRow) appendSortKey(b []byte) []byte {
 // sortKeyPrefixBytes is the length of a sort key before the conversation id.
 const sortKeyPrefixBytes = 9
 
-// isStray reports whether the user has settings for a conversation of which they are not a member, according to their
-// own slot. That is allowed, because the conversation's report of a new membership may still be in flight.
+// isStray reports whether the row has settings for a conversation, although the user's slot does not record them as a
+// member. Such settings are allowed, because the user might have just joined, and the conversation's report of the new
+// membership might still be in flight.
 func (c *ChatRow) isStray() bool {
 	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0)
 }
@@ -139,15 +140,15 @@ type chatList struct {
 	Before  wire.Offset // memberships before this offset of the user's log have no chat row yet; 0: all have one
 	Strays  uint32      // the number of chats for which [ChatRow.isStray] is true
 
-	// Warm lists the first maxWarmInHead chats that are not settled, sorted by id. Storing them in separate rows would
-	// be slower: a scan of those rows would also have to skip the store's tombstones for all chats that were recently
-	// warm.
+	// Warm lists up to maxWarmInHead chats that are not settled, sorted by id. Storing these ids in separate rows would
+	// be slower than storing them in the head. A scan of such rows would also have to skip the store's tombstones for
+	// all chats that were recently warm.
 	Warm    []wire.ConversationID
 	Spilled uint32 // the number of further warm chats, which have listWarm rows
 
 	// From format level 17.
 	Epoch   uint64 // changes with an erasure or a restore, so that clients' older cursors become invalid
-	Tracked uint64 // changes with a higher number are recorded in ChatRow.Noted and Edited; 0: none are
+	Tracked uint64 // list changes with a number above Tracked are recorded in ChatRow.Noted and Edited; 0: none are
 	Inbox   uint64 // the number of the inbox's next entry; 0: the user has no inbox
 }
 
@@ -273,7 +274,7 @@ func (list *chatList) replace(t *txn, old, c *ChatRow) {
 		}
 	}
 	if key := appendListKey(k[:0], list.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.isStray() {
-		t.Delete(key) // otherwise ids that a client makes up would fill the disk
+		t.Delete(key) // the row is empty; keeping such rows would let a client fill the disk with made-up ids
 	} else {
 		chatPool.store(t, key, c)
 	}

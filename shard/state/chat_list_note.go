@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// chatNote is an update that a conversation sends to one member's slot, to refresh the [ChatRow] in their chat list. It
-// carries the chat's list position and unread counts, the [Standing]. It travels as the body of an outbox row of the
-// kind [OutboxChat].
+// chatNote is an update that a conversation sends to one member's slot, to refresh the [ChatRow] in the member's chat
+// list. The note carries a [Standing], which is the chat's list position and unread counts. The note is sent as the
+// body of an outbox row of the kind [OutboxChat].
 type chatNote struct {
 	Joined wire.Offset // identifies the membership by the offset at which it began
 	Standing
@@ -29,7 +29,7 @@ func (n *chatNote) fields(f *fieldCodec) {
 }
 
 // ListChange is the change that a note has made to a user's stored list. It is published in the list's change feed. A
-// subscriber that has already received the matching [ChatUpdate] then needs no further query.
+// subscriber that has both the ListChange and the matching [ChatUpdate] needs no further query.
 type ListChange struct {
 	Standing
 	Cold     wire.Offset // Cold, Revision and Offset are the new values of the same fields of [ChatRow]
@@ -71,13 +71,15 @@ func (n *chatNote) applyByVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) b
 	return true
 }
 
-// applyByRevision stores a note from format level 17 on, unless the row already has the same or a higher revision.
+// applyByRevision stores a note that has a revision, as notes do from format level 17. It ignores the note if the
+// chat's row already has the same or a higher revision.
 func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	list := &chatList{scope: s}
 	if !list.load(t) {
-		// A note with version 0 has bypassed the outbox, so it may arrive after its user or app was erased, and must
-		// not create a list then. If it has merely arrived before the membership, dropping it is safe. The chat's row
-		// then counts as out of date, and its first reader requests another note.
+		// A note with version 0 has bypassed the outbox, so it might arrive after its user or app was erased. Such a
+		// note must not create a list, so it is dropped if the user's slot has no membership. The membership might
+		// merely not have arrived yet, but dropping the note is safe in that case too. The chat's row then counts as
+		// out of date, and the row's first reader requests another note.
 		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
 			return false
 		}
@@ -103,7 +105,7 @@ func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) 
 // row is only marked as out of date, so that readers query the conversation.
 func (n *chatNote) copyTo(t *txn, c *ChatRow, cold bool) {
 	if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
-		c.Active = 0 // a chat moves down only if a wrong clock dated it in the future
+		c.Active = 0 // lets the chat move down the list, which happens only after a wrong clock has dated it in the future
 	}
 	if c.Cold = 0; cold {
 		n.Active = max(n.Active, c.Active)

@@ -8,10 +8,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Standing is one member's state of a chat: the values that determine its position in their chat list, and its unread
-// counts.
+// Standing is one member's state of a chat: the values that determine the chat's position in the member's chat list,
+// and the chat's unread counts.
 type Standing struct {
-	Active int64  `json:",omitempty"` // time of the last message they can see, or of their joining; Unix milliseconds
+	Active int64  `json:",omitempty"` // time of the last message that the member can see, or of their joining; Unix milliseconds
 	Unread uint64 `json:",omitempty"`
 	Quiet  bool   `json:",omitempty"` // notifications are muted
 	Absent bool   `json:",omitempty"` // the member deleted the chat, and no message has arrived since
@@ -31,8 +31,8 @@ func (s *Standing) fields(f *fieldCodec) {
 }
 
 // activityScanLimit bounds the messages that are scanned to find the newest one that a member can see. If all scanned
-// messages are targeted at other members, an older visible message still counts as unread and is shown. But it does not
-// move the chat up in the list.
+// messages are targeted at other members, the scan misses any older message that this member can see. That older
+// message still counts as unread and is shown, but it does not move the chat up in the list.
 const activityScanLimit = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
@@ -43,8 +43,8 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more, s := m.more(), m.Settings().standing()
 	s.Active, s.Unread, s.Absent = m.Joined, unreadCount(r, c, m, read), more.Dismissed
-	if one := lastChatMessage(r, c, m, m.JoinedSeq, chatMessageSearch{limit: activityScanLimit}); one != nil {
-		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
+	if last := lastChatMessage(r, c, m, m.JoinedSeq, chatMessageSearch{limit: activityScanLimit}); last != nil {
+		s.Active, s.Absent = max(s.Active, last.Arrived()), s.Absent && last.Seq <= more.ClearedSeq
 	}
 	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
 		s.addNested(&recipient{r, c, *m})
@@ -63,10 +63,10 @@ type chatMessageSearch struct {
 }
 
 // visit examines the next older message, and reports whether the search should continue.
-func (s *chatMessageSearch) visit(one *Message) bool {
-	listed := one.asRecalled().visibleTo(s.user) && !one.Is(TraitUnlisted) // a chat keeps its position when messages disappear
-	if listed && (!s.skipDeleted || !one.Deleted) && !s.hidden[one.Seq] {
-		s.found = one
+func (s *chatMessageSearch) visit(message *Message) bool {
+	listed := message.asRecalled().visibleTo(s.user) && !message.Is(TraitUnlisted) // a chat keeps its position when messages disappear
+	if listed && (!s.skipDeleted || !message.Deleted) && !s.hidden[message.Seq] {
+		s.found = message
 	}
 	s.limit--
 	return s.found == nil && s.limit > 0
@@ -95,11 +95,11 @@ func lastChatMessage(r kernel.Reader, c *conversation, m *Member, after wire.Seq
 func scanMessagesBack(r kernel.Reader, c *conversation, within SeqRange, visit func(*Message) bool) {
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(within.From)), c.scope.Number(nil, tableMessage, uint64(within.Upto)+1)
 	r.ScanBack(lo, hi, func(key, value []byte) bool {
-		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		message, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
 		if err != nil {
 			r.Fail(err)
 		}
-		return err == nil && visit(one)
+		return err == nil && visit(message)
 	})
 }
 
@@ -126,7 +126,7 @@ func conversationVerdict(m *Message, user wire.UserID) verdict {
 // ChatPreview is a conversation as one member's chat list shows it.
 type ChatPreview struct {
 	Conversation wire.ConversationID
-	Refusal      kernel.Refusal `json:",omitempty"` // set if the user may not read it; the fields below are then empty
+	Refusal      kernel.Refusal `json:",omitempty"` // set if the user may not read the conversation; the fields below are then empty
 	Standing
 	Offset wire.Offset // the preview covers the log up to this offset
 	Seq    wire.Seq    `json:",omitempty"` // the last message, even if the user cannot see it
@@ -136,7 +136,7 @@ type ChatPreview struct {
 
 	Changes uint64      `json:",omitempty"` // see [ChatPreview.Revision]
 	Joined  wire.Offset `json:",omitempty"` // the offset at which the user joined
-	Pushed  bool        `json:",omitempty"` // its changes reach the member as [ChatUpdate]s
+	Pushed  bool        `json:",omitempty"` // the conversation's changes reach the member as [ChatUpdate]s
 	Dirty   bool        `json:",omitempty"` // the conversation has a change that some member's slot has not stored yet
 
 	// The remaining fields are set only in a full preview.
@@ -152,9 +152,10 @@ type ChatPreview struct {
 	Mentions []Mention   `json:",omitempty"`
 }
 
-// Revision orders the previews of one member: a higher revision is newer. It is the sum of three numbers that only
-// grow, and from format level 17 every change raises one of them. A send raises Offset and a read mark raises Read, so
-// neither has to update Changes.
+// Revision orders the previews of one member: a higher revision is newer. The revision is the sum of the fields
+// Changes, Offset and Read, which only grow. From format level 17, every change of the preview raises one of the three.
+// Sending a message raises Offset, and marking messages as read raises Read, so neither operation has to update
+// Changes.
 func (cp *ChatPreview) Revision() uint64 { return cp.Changes + uint64(cp.Offset) + uint64(cp.Read) }
 
 // previewOf returns a preview without the fields of a full one.
@@ -166,8 +167,9 @@ func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	}
 }
 
-// messageCache wraps a reader, so that [loadMessage] can cache the last few messages in it. Callers must not modify
-// them. One preview reads the same messages several times, and so do the previews of different members.
+// messageCache wraps a reader, so that [loadMessage] can cache the last few messages that it has loaded. Callers must
+// not modify the cached messages. The cache helps because one preview reads the same messages several times, and the
+// previews of different members also read the same messages.
 type messageCache struct {
 	kernel.Reader
 	scope  kernel.Scope
@@ -204,8 +206,8 @@ func (cp *ChatPreview) Add(m *Message, user wire.UserID) {
 	} else if conversationVerdict(m, user).unread {
 		cp.Unread, cp.Absent = cp.Unread+1, false
 	}
-	if one, ok := MentionOf(m, user); ok && len(cp.Mentions) < maxMentions {
-		cp.Mentions = append(cp.Mentions, one)
+	if mention, ok := MentionOf(m, user); ok && len(cp.Mentions) < maxMentions {
+		cp.Mentions = append(cp.Mentions, mention)
 	}
 	if !m.Is(TraitUnlisted) {
 		cp.Last, cp.Active, cp.Absent = m, max(cp.Active, m.Arrived()), false
@@ -213,8 +215,8 @@ func (cp *ChatPreview) Add(m *Message, user wire.UserID) {
 }
 
 // MarkRead updates a full preview with the member's read cursor, with the same result as a new query. It reports
-// whether that was possible. It is possible if the cursor has not advanced, or if it is at the last message and the
-// member can see that message.
+// whether the preview is now up to date. That is the case if the cursor has not advanced, or if the cursor is at the
+// last message and the member can see that message.
 func (cp *ChatPreview) MarkRead(read wire.Seq) bool {
 	if read > cp.Read && read == cp.Seq && cp.Last != nil && cp.Last.Seq == read {
 		cp.Read, cp.Unread, cp.Mentions = read, 0, nil

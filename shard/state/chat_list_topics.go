@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A topic is a conversation inside another one, its community. A topic has no row in chat lists. Its changes count as
-// changes of the community, whose preview reads the topics.
+// A topic is a conversation inside another conversation, which is called its community. A topic has no row in chat
+// lists. A change of a topic counts as a change of the community, because the community's preview is computed from its
+// topics too.
 //
 // A small conversation pushes each change to its members. A larger one is either cold (its members' chat list rows are
 // current) or warm (readers must query the conversation): see chat_list_update.go.
@@ -20,7 +21,7 @@ const (
 )
 
 // updateCommunity propagates a change of a topic to its community. The change affects the given members, or all members
-// if users is empty. It does nothing for a conversation that is not a topic.
+// if users is empty. The function does nothing for a conversation that is not a topic.
 func (c listUpdater) updateCommunity(users []wire.UserID) {
 	if !c.isTopic() {
 		return
@@ -46,8 +47,8 @@ func (c listUpdater) updateCommunity(users []wire.UserID) {
 	}
 }
 
-// invalidateNested handles a change of the members' unread threads or topics that has no entry in this conversation's
-// log.
+// invalidateNested handles a change that affects the members' unread threads or topics, but has no entry in this
+// conversation's log.
 func (c listUpdater) invalidateNested() {
 	if c.head.isSmall() {
 		c.invalidate()
@@ -65,8 +66,8 @@ func (c listUpdater) sweepTopicsLater() {
 	}
 }
 
-// sweepTopics appends an entry to a community's log, which says that its topics have changed. The entry makes the
-// community warm, and makes open chat lists read the community again.
+// sweepTopics appends an entry to a community's log, to record that the community's topics have changed. The entry
+// makes the community warm. It also causes the chat lists that clients have open to read the community again.
 func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	switch c := t.conversationAt(headKey); {
 	case c == nil: // a restore may write the timer before the conversation
@@ -86,9 +87,9 @@ func (c listUpdater) staysWarm() bool {
 	}
 	topics := c.topics(c.t)
 	reads := int(c.head.members) * len(topics)
-	for _, one := range append(topics, c.conversation) {
+	for _, conv := range append(topics, c.conversation) {
 		if reads <= maxColdReads {
-			reads += countRows(c.t, one.scope.Key(nil, tableUnreadThread), maxColdReads+1)
+			reads += countRows(c.t, conv.scope.Key(nil, tableUnreadThread), maxColdReads+1)
 		}
 	}
 	return reads > maxColdReads

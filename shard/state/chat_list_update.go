@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Each member's slot has a row for each of their chats, with its list position and unread counts. Sending a message
-// writes none of those rows. This file brings them up to date afterwards: see docs/design/chat-list.md. A conversation
-// that updates its members' rows is called listed. Its state is kept in the flags of its [head], the row with its
-// counters.
+// Each member's slot has a row for each of their chats, with the chat's list position and unread counts. Sending a
+// message writes none of those rows. This file brings the rows up to date afterwards: see docs/design/chat-list.md. A
+// conversation that updates its members' rows is called listed. The states that are described here are kept as flags in
+// the conversation's [head], the row with its counters.
 //
 // From format level 17, a small conversation writes a dirty mark, and the shard's leader pushes the change to the
 // members: see chat_dirty.go.
@@ -20,9 +20,10 @@ import (
 //   - Cold: the members' rows are current.
 //   - Warm: those rows are out of date, so readers must query the conversation.
 //
-// The first message makes a cold conversation warm, and a timer notifies the members' slots. Once the conversation has
-// been idle for a while, another timer sends them the new state and makes it cold again. The idle time grows with the
-// number of members, so no conversation causes more than about 20 row updates a second.
+// The first new message makes a cold conversation warm, and a timer notifies the members' slots. Once the conversation
+// has been idle for a while, another timer sends the new list position and unread counts to those slots, and makes the
+// conversation cold again. Each of the two timers updates one row for each member. The required idle time grows with
+// the number of members, so no conversation causes more than about 20 row updates a second.
 const (
 	fanOutLevel = 17 // the format level from which small conversations push their changes
 
@@ -46,15 +47,16 @@ func (h *head) isSmall() bool {
 	return h.listChanges != 0 && h.flags&headListed != 0 && h.members <= MaxPushedMembers
 }
 
-// isPushed reports whether the conversation is small, and no longer warm from a time when it did not push.
+// isPushed reports whether the conversation is both small and cold. A small conversation can still be warm from an
+// earlier time when it did not push its changes.
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
 func (c listUpdater) idleMillis() int64 {
 	return baseIdleMillis + idleMillisPerMember*int64(c.head.members)
 }
 
-// migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
-// is permanent, even if a later Raft entry has a lower level.
+// migrate switches a listed conversation to the rules of format level 17. Those rules apply to the log entries whose
+// offset is greater than the parameter since. The switch is permanent, even if a later Raft entry has a lower level.
 func (c listUpdater) migrate(since wire.Offset) {
 	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
 		c.head.listChanges, c.head.listedSince = 1, since
@@ -62,7 +64,7 @@ func (c listUpdater) migrate(since wire.Offset) {
 	}
 }
 
-// countChange counts a change that may have no log entry, so that the members' [ChatPreview.Revision] grows.
+// countChange counts a change that might have no log entry, so that the members' [ChatPreview.Revision] grows.
 func (c listUpdater) countChange() {
 	if c.migrate(c.head.offset); c.head.listChanges != 0 {
 		c.head.listChanges++
@@ -99,7 +101,8 @@ func (c listUpdater) invalidate() {
 	c.updateAll(c.head.offset, c.head.seq)
 }
 
-// updateAll starts an update of all members' rows. Its parameters are the end of the log before the change.
+// updateAll starts an update of all members' rows. after and afterSeq are the last offset and sequence number of the
+// conversation's log before the change.
 func (c listUpdater) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	switch {
 	case c.head.isSmall():
@@ -221,8 +224,8 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// Enlist makes conversations of one shard listed, so that they update their members' chat lists from now on. A
-// conversation that is already listed and cold sends its state to the acting user's slot again.
+// Enlist makes conversations of one shard listed, so that they update their members' chat lists from now on. If a
+// conversation is already listed and cold, it sends its state again, but only to the acting user's slot.
 type Enlist struct{ Conversations []wire.ConversationID }
 
 func (*Enlist) Kind() kernel.Kind        { return kindEnlist }

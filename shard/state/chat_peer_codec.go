@@ -17,7 +17,7 @@ type PeerValue interface {
 }
 
 // These are the versions of the encoding. Version 2 adds the unread counts of threads and topics, which are called
-// nested counts. It is used only if one of those counts is not zero.
+// nested counts. Version 2 is used only if one of those counts is not zero.
 const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version (1 byte) | fields |.

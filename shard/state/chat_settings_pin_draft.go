@@ -14,9 +14,10 @@ type ChatSettings struct {
 	Drafted int64    `json:",omitempty"` // when a draft was last set, in Unix milliseconds
 	Labels  []uint32 `json:",omitempty"` // folder ids; may include deleted folders
 
-	// Drafting is set if the chat has a draft that keeps it in the list even without messages. Drafts from before
-	// format level 22 must not have that effect, because their chats' stored sort keys would no longer match their
-	// rows. So this is a separate flag, and is not derived from Draft.
+	// Drafting is set if the chat has a draft that keeps the chat in the list even without messages. Drafts from before
+	// format level 22 must not have that effect. The effect changes a chat's sort key, so the keys that are already
+	// stored would no longer match the chats' rows. That is why Drafting is a separate flag, and is not derived from
+	// Draft.
 	Drafting bool `json:",omitempty"`
 }
 

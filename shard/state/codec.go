@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// fieldCodec encodes or decodes a row or a command. Both directions use one list of the value's fields, so they cannot
-// differ. Numbers are varints, and strings and lists begin with their length. A decoded value shares no memory with
-// the input.
+// fieldCodec encodes or decodes a row or a command. Encoding and decoding use the same list of the value's fields, so
+// the two cannot disagree about the format. Numbers are varints, and strings and lists begin with their length. A
+// decoded value shares no memory with the input.
 //
 // To add a field to a released value, use [taggedField]. Up to format level 22, fields were added in three other ways:
 // new row versions, spare flag bits, and optional trailing fields. Those mechanisms remain so that stored bytes keep
@@ -61,8 +61,8 @@ func readFields(in *bin.Reader, v encodable) {
 	*in = f.reader
 }
 
-// pooledCodec is a codec with its reader. A codec escapes to the heap through [encodable], and handling one chat
-// message needs dozens of codecs, so they are reused.
+// pooledCodec is a codec with its reader. A codec escapes to the heap when it is passed to an [encodable], and handling
+// one chat message needs dozens of codecs. To avoid those allocations, codecs are reused.
 type pooledCodec struct {
 	fieldCodec
 	reader bin.Reader
@@ -178,8 +178,8 @@ func (f *fieldCodec) values(fields ...any) {
 }
 
 // taggedField encodes or decodes a field that was added to a released row or command. It accepts any type that
-// [fieldCodec.values] accepts. A zero value takes up no bytes. Call it before any other field in the type's [encodable]
-// method: see package tagged.
+// [fieldCodec.values] accepts. A zero value takes up no bytes. In the type's fields method (see [encodable]), call
+// taggedField before you encode or decode any untagged field: see package tagged.
 func taggedField[T any](f *fieldCodec, tag tagged.Tag, v *T) {
 	switch {
 	case f.in != nil:

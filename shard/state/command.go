@@ -9,7 +9,7 @@ import (
 )
 
 // ofConversation returns the [kernel.Subject] of a command that changes a conversation. The subject determines the
-// command's slot, and where its result is stored for retries.
+// command's slot, and where the command's result is stored for retries.
 func ofConversation(id wire.ConversationID) kernel.Subject {
 	return kernel.Subject{Root: string(id), Answers: conversationResultTables()}
 }

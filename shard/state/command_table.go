@@ -155,8 +155,8 @@ type commandSpec struct {
 	create func() kernel.Command // returns an empty command to decode into
 }
 
-// commandTable declares every command that a shard applies. It is indexed by kind, so two
-// commands with one number do not compile.
+// commandTable declares every command that a shard applies. It is indexed by kind, so giving two commands the same
+// number is a compile error.
 //
 //nolint:gochecknoglobals // a lookup table
 var commandTable = [...]commandSpec{

@@ -9,24 +9,24 @@ import (
 )
 
 // conversation holds a conversation's two decoded rows. The head has the counters, and changes with every send. The
-// info has the metadata, rarely changes, and may be large. The goroutine that applies commands caches this struct and
-// changes it in place. Queries decode their own copy.
+// info has the metadata. It rarely changes, and can be large. The goroutine that applies commands caches this struct
+// and changes it in place. Queries decode their own copy.
 type conversation struct {
 	scope kernel.Scope
 	head  head
 	info  Info
 
 	touched uint64 // the Raft index at which the head was last added to the txn's dirty list
-	marked  uint64 // the Raft index at which its [DirtyMark] was last written
+	marked  uint64 // the Raft index at which the conversation's [DirtyMark] was last written
 
-	idFilterGeneration uint64 // the generation of [importedIDFilter] that has all its imported ids; 0: none
-	tooManyImportedIDs bool   // it has too many imported ids to load into the filter
+	idFilterGeneration uint64 // the generation of [importedIDFilter] that has all of the conversation's imported ids; 0: none
+	tooManyImportedIDs bool   // the conversation has too many imported ids to load into the filter
 
-	journalEnd journalEnd // the end of head.journal, cached so that the last sender's next send need not read it
+	journalEnd journalEnd // the end of head.journal, cached so that another send by the last sender need not read the journal
 }
 
-// head is the row with a conversation's counters, which every send changes. After a deletion it stays forever as the
-// tombstone.
+// head is the row with a conversation's counters, which every send changes. After the conversation is deleted, the head
+// stays forever as its tombstone.
 type head struct {
 	flags     byte
 	seq       wire.Seq    // the last message
@@ -40,9 +40,9 @@ type head struct {
 	floorSeq    wire.Seq
 	floorCount  uint64 // count at floorSeq
 
-	gone int64 // when it was destroyed or expired; 0: it was not
+	gone int64 // when the conversation was destroyed or expired; 0: it was not
 
-	// Added in version 2, which is written only if one of them is set.
+	// The next four fields were added in version 2, which is written only if one of them is set.
 	lastReceiptSeq wire.Seq // the last message that requested a receipt
 	bans           uint32   // banned users
 	managers       uint32
@@ -65,21 +65,21 @@ func (h *head) skip(by wire.Offset) { h.gaps.skip(&h.offset, by) }
 // The bits of head.flags.
 const (
 	headMuted   = 1 << iota // only managers and owners may send
-	headGone                // it was destroyed, and the head is its tombstone
-	headExpired             // it was destroyed because it expired or was idle
+	headGone                // the conversation was destroyed, and the head is its tombstone
+	headExpired             // the conversation was destroyed because it expired or was idle
 	headRoles               // roles have been assigned
-	headRetains             // it has its own retention, which overrides the app's
-	headListed              // it updates its members' chat lists: see chat_list_update.go
+	headRetains             // the conversation has its own retention, which overrides the app's
+	headListed              // the conversation updates its members' chat lists: see chat_list_update.go
 	headWarm                // the members' chat list rows are out of date
 	headWarming             // the members' slots have not yet been notified of headWarm
 )
 
 // The bits of head.nested. If none is set, a chat list preview reads nothing about threads and topics. A backfill is
-// the background job that sets them for older data.
+// the background job that sets these bits for data from before format level 18.
 const (
-	headHasThreads    = 1 << iota // it has had a thread reply since level 18, or a backfill; it maintains tableUnreadThread
+	headHasThreads    = 1 << iota // set by a thread reply from level 18, or by a backfill; tableUnreadThread is then maintained
 	headHasTopics                 // a topic has changed since level 18, or a backfill has found messages in one
-	headTopicsChanged             // a timer is set to report another change of its topics
+	headTopicsChanged             // a timer is set to report another change of the conversation's topics
 )
 
 // Info is a conversation's metadata: everything except its counters.
@@ -96,8 +96,8 @@ type Info struct {
 
 	// These are set for a conversation that was imported from another system, the source. They are in milliseconds
 	// since 1970.
-	Brought int64 `json:",omitempty"` // when it last changed in the source; 0: it was not imported
-	Heard   int64 `json:",omitempty"` // the time of its last message in the source, which may no longer exist
+	Brought int64 `json:",omitempty"` // when the conversation last changed in the source; 0: it was not imported
+	Heard   int64 `json:",omitempty"` // the time of the conversation's last message in the source, even if that message no longer exists
 
 	Grace RetentionGrace `json:",omitzero"` // set after the retention was shortened
 }
@@ -220,8 +220,8 @@ func decodeHead(b []byte) (head, error) {
 //
 //	| version (1 byte) | policy | name | creator | created | updated | patched | expires | unique (1 byte) | properties: count | name | value | ...
 //
-// Version 1 has a shorter policy and lacks the field patched. It is written whenever it can represent the info. Version
-// 3, for imported conversations, appends
+// Version 1 has a shorter policy and lacks the field patched. That version is written whenever it can represent the
+// info. Version 3, for imported conversations, appends
 //
 //	| brought | heard |
 //
@@ -357,11 +357,11 @@ func loadConversationInto(c *conversation, r kernel.Reader, s kernel.Scope) *con
 	return c
 }
 
-// conversation returns the cached conversation, which the caller may change, or nil if it never existed. It may have
-// been destroyed: check with [conversation.live].
+// conversation returns the cached conversation, or nil if the conversation never existed. The caller is allowed to
+// change the result. The conversation might have been destroyed: check with [conversation.live].
 func (t *txn) conversation(s kernel.Scope) *conversation {
 	if s.Root == "" {
-		return nil // its rows would be in a slot that the command was not routed to
+		return nil // the rows of an empty id would be in a slot that the command was not routed to
 	}
 	t.KeyBuf = s.Key(t.KeyBuf[:0], tableHead)
 	if c := t.conversations.Get(t.KeyBuf); c != nil {
@@ -377,7 +377,7 @@ func (t *txn) conversation(s kernel.Scope) *conversation {
 // addConversation adds a new conversation to the cache, and starts its log at the slot's start offset.
 func (t *txn) addConversation(c *conversation) {
 	c.head.skip(startOffsetOf(t, c.scope.Slot))
-	c.idFilterGeneration = t.importedIDs.generation // it has no imported ids yet, so the filter is complete
+	c.idFilterGeneration = t.importedIDs.generation // a new conversation has no imported ids yet, so the filter is complete
 	t.conversations.Put(c.scope.Key(nil, tableHead), c)
 }
 
@@ -427,8 +427,8 @@ func (c *conversation) reportChanged(t *txn) {
 	}
 }
 
-// nextChangeTime returns the time for the next change or message edit, which is later than all earlier ones. So a
-// client can use the time of the last non-message entry that it has seen as a cursor.
+// nextChangeTime returns the time for the next change or message edit. That time is later than the times of all earlier
+// changes and edits. So a client can use the time of the last non-message entry that it has seen as a cursor.
 func (c *Info) nextChangeTime(stamp int64) int64 { return max(stamp, c.Updated+1, c.Patched+1) }
 
 // update advances Info.Updated, writes the info, and returns the new time. A command calls it once, before it appends
@@ -445,7 +445,7 @@ func (c *conversation) append(t *txn, e *Entry) wire.Offset { return c.appendAs(
 
 // appendAs is like append, with an explicit actor.
 func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset {
-	if c.isRetracted(t) { // an import has deleted it, and its log must end with that deletion
+	if c.isRetracted(t) { // an import has deleted the conversation, and the log must end with that deletion
 		c.touch(t)
 		return c.head.offset
 	}

@@ -11,11 +11,11 @@ import (
 // CreateConversation creates a conversation from a [Preset]. If the creator is a user and the conversation stores
 // members, the creator becomes its owner. Ids are never reused, even after a deletion.
 //
-// Unique requests the one conversation that has exactly these members. The caller gets candidate ids from
+// The field Unique requests the one conversation that has exactly these members. The caller gets candidate ids from
 // [ResolveUnique]. If the id belongs to a conversation with exactly these members, the command returns that
-// conversation and sets Result.Existed. If that conversation's members have changed, the command is refused with
-// Exists, and the caller tries the next candidate. A unique conversation needs all of its members, so the command is
-// refused with Blocked if one of them has blocked the conversation.
+// conversation and sets Result.Existed. If the id belongs to a conversation whose members have changed, the command is
+// refused with Exists, and the caller tries the next candidate. A unique conversation needs all of its members, so the
+// command is refused with Blocked if one of them has blocked the conversation.
 type CreateConversation struct {
 	ID         wire.ConversationID
 	Preset     Preset
@@ -129,7 +129,7 @@ func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
 }
 
 // closed reports whether users cannot join by themselves. A unique conversation is defined by its members, so it is
-// closed. The exception is one whose Rules select another protocol's permission model.
+// closed. The exception is a unique conversation whose Rules select another protocol's permission model.
 func (c *CreateConversation) closed() bool {
 	return c.Invited || c.Unique && c.Rules == RulesPreset
 }

@@ -14,8 +14,8 @@ const (
 	maxTTLMillis     = 30 * dayMillis
 )
 
-// DestroyConversation deletes a conversation. Its [head], the row with its counters, stays as a tombstone, so that its
-// id is not reused. The members' slots are notified through the outbox, in batches of removeBatchSize.
+// DestroyConversation deletes a conversation. Its [head], the row with its counters, stays as a tombstone, so that the
+// conversation's id is not reused. The members' slots are notified through the outbox, in batches of removeBatchSize.
 type DestroyConversation struct {
 	ID wire.ConversationID
 	If Known // the precondition
@@ -51,7 +51,7 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := conv.may(t, h.Actor, MayDestroy); r != kernel.None {
 		return kernel.Refuse(r, "only an owner may destroy the conversation")
 	}
-	if t.isBroadcastChat(conv) { // its id could never be used again
+	if t.isBroadcastChat(conv) { // a destroyed conversation's id can never be used again
 		return kernel.Refuse(kernel.Invalid, "the app could never announce to all users again: recall or delete the messages instead")
 	}
 	stamp := conv.info.nextChangeTime(t.Stamp)
@@ -106,8 +106,8 @@ func (c *conversation) removeMemberBatch(t *txn, users []wire.UserID) {
 	}
 	c.touch(t)
 	if c.head.members > 0 {
-		// This code may be running from a timer with the same key, which is deleted afterwards. So the new timer needs
-		// a later deadline.
+		// This code might have been called by a timer with the same key, and that timer is deleted once it has run. The
+		// new timer needs a later deadline than the running one, or it would be deleted too.
 		t.SetTimer(t.Stamp+1, timerRemove, c.scope.Key(nil, tableHead))
 		return
 	}
@@ -122,8 +122,8 @@ func (c *conversation) removeMemberBatch(t *txn, users []wire.UserID) {
 // leftoversLevel is the format level from which outdated retention timers and empty relationship rows are deleted.
 const leftoversLevel = 22
 
-// deleteEmptyRelationship deletes the relationship row of a destroyed direct chat, if it has nothing but the two user
-// ids.
+// deleteEmptyRelationship deletes the relationship row of a destroyed direct chat, if the row has nothing but the two
+// user ids.
 func (c *conversation) deleteEmptyRelationship(t *txn) {
 	if !t.AtLevel(leftoversLevel) || !IsPair(c.id()) {
 		return
@@ -182,8 +182,9 @@ func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 }
 
 // sweepRemoved handles the timer that removes the next batch of members from a destroyed conversation. The same kind of
-// timer is used after an import has deleted a conversation, or that deletion was undone (import_retract.go). Then the
-// next batch is only notified. A refusal keeps the timer.
+// timer is used after an import has deleted a conversation, and after such a deletion was undone (import_retract.go).
+// In those two cases, the next batch of members is notified but not removed. If the function returns a refusal, the
+// timer is kept.
 func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if kernel.KeyTable(headKey) == tableUndo {
 		return sweepNotifyMembers(t, headKey)

@@ -7,8 +7,8 @@ import (
 )
 
 // EndIdle destroys a conversation that has had no message and no change since the time in the field Before. Only the
-// app may propose it, and only for basic conversations and rooms. If there has been activity since then, it does
-// nothing and sets Result.Existed.
+// app may propose the command, and only for basic conversations and rooms. If there has been activity since that time,
+// the command does nothing and sets Result.Existed.
 type EndIdle struct {
 	ID     wire.ConversationID
 	Before int64 // the last activity must be earlier than this, in milliseconds since 1970

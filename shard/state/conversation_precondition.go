@@ -7,8 +7,8 @@ import (
 )
 
 // Known is a precondition for optimistic concurrency: the version of a conversation that the caller has read. If the
-// conversation has changed since, the command is refused with Conflict, and the caller must read it again. The zero
-// value matches any version.
+// conversation has changed since that read, the command is refused with Conflict, and the caller must read the
+// conversation again. The zero value matches any version.
 type Known struct {
 	Updated int64       // must equal [Info.Updated], which covers the name, properties and members; 0: any
 	Offset  wire.Offset // must equal the log's last offset, which also covers messages; 0: any

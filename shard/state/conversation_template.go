@@ -14,8 +14,8 @@ type Founding struct {
 	Owner    wire.UserID  // the owner, if the app creates the conversation
 	Managers []wire.UserID
 
-	// Defaults are the app's changes to the template's policy. The field Change is applied after them. They need format
-	// level 22.
+	// Defaults are the app's changes to the template's policy. They are applied before the field Change. Defaults need
+	// format level 22.
 	Defaults *PolicyChange `json:",omitempty"`
 }
 
@@ -37,8 +37,8 @@ func (n *Founding) fields(f *fieldCodec) {
 }
 
 // policy computes the new conversation's policy. It starts from the template's policy, or from the preset's policy p if
-// there is no template, and applies the changes. It returns a refusal if the result is invalid or the actor may not
-// choose it.
+// there is no template, and applies the changes. It returns a refusal if the resulting policy is invalid, or if the
+// actor is not allowed to choose that policy.
 func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Template != 0 {
 		p = n.Template.policy()

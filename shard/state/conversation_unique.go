@@ -12,8 +12,9 @@ import (
 )
 
 // ResolveUnique is the first step in finding or creating a unique conversation: the one that has exactly these members.
-// It returns candidate ids from a row that is stored for the member set. If there is no candidate, it generates an id.
-// The field Drop lists earlier candidates that the caller found to be deleted or to have other members.
+// The command returns candidate ids from a row that is stored for the member set. If the row has no candidate, the
+// command generates an id. The field Drop lists earlier candidates to remove from the row, because the caller found
+// that they were deleted or have other members.
 //
 // The caller tries Result.Conversations in order, with [CreateConversation]. That command creates the conversation,
 // confirms that it has these members, or is refused.
@@ -102,9 +103,9 @@ func loadUnique(r kernel.Reader, app wire.AppID, key UniqueKey) uniqueRow {
 	return row
 }
 
-// applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The outbox row carries
-// the set's [UniqueKey] in its field User. The members may change again, so [CreateConversation] checks them when the
-// candidate is tried.
+// applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The outbox row's field
+// User holds the set's [UniqueKey]. The conversation's members might change again, so [CreateConversation] checks them
+// when the candidate is tried.
 func applyOffer(t *txn, o *kernel.OutboxRow) bool {
 	if len(o.User) != len(UniqueKey{}) {
 		return false
@@ -118,9 +119,9 @@ func applyOffer(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// offerMembers runs after a unique conversation's members have changed, and offers it as a candidate for the new member
-// set. The offer is only a hint. It is skipped if the outbox for that slot is full, or if the set is empty or too large
-// for [ResolveUnique].
+// offerMembers runs after a unique conversation's members have changed, and offers the conversation as a candidate for
+// the new member set. The offer is only a hint. It is skipped if the outbox for the member set's slot is full, or if
+// the set is empty or too large for [ResolveUnique].
 func offerMembers(t *txn, c *conversation) {
 	if !c.info.Unique || c.head.members == 0 || c.head.members > wire.MaxMembersAdded {
 		return
@@ -137,8 +138,8 @@ func offerMembers(t *txn, c *conversation) {
 	}
 }
 
-// UniqueLookup returns the conversations that may have exactly these members, oldest first. It is the read-only form of
-// [ResolveUnique].
+// UniqueLookup returns the conversations that might have exactly these members, oldest first. It is the read-only form
+// of [ResolveUnique].
 func (s *Queries) UniqueLookup(app wire.AppID, preset Preset, members []wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {

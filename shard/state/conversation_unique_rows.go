@@ -13,8 +13,8 @@ import (
 // maxCandidates bounds the conversations in the row of one member set.
 const maxCandidates = 4
 
-// A uniqueRow lists the conversations that may have exactly the members of one set, oldest first. It is only a hint:
-// each conversation's own member rows are authoritative.
+// A uniqueRow lists the conversations that might have exactly the members of one set, oldest first. The row is only a
+// hint: each conversation's own member rows are authoritative.
 //
 //	| version 1 | generation | n | n x ( id | created ) |
 type uniqueRow struct {
@@ -22,7 +22,7 @@ type uniqueRow struct {
 	Candidates []Candidate
 }
 
-// A Candidate is a conversation that may have exactly the requested members.
+// A Candidate is a conversation that might have exactly the requested members.
 type Candidate struct {
 	Conversation wire.ConversationID
 	Created      int64 // milliseconds; candidates are tried oldest first
@@ -88,7 +88,7 @@ func (u *uniqueRow) drop(ids []wire.ConversationID) bool {
 // member's id is prefixed with its length, so that no two sets share a key.
 type UniqueKey [sha256.Size]byte
 
-// uniqueKeyOf returns the key of a member set. The order of the users and duplicates do not matter.
+// uniqueKeyOf returns the key of a member set. The key does not depend on the order of the users, or on duplicates.
 func uniqueKeyOf(preset Preset, users []wire.UserID) UniqueKey {
 	set := slices.Clone(users)
 	slices.Sort(set)

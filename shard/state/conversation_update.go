@@ -86,9 +86,9 @@ func (c *UpdateConversation) Append(b []byte) []byte {
 		return b // the original encoding, without Changes and Sent
 	}
 	b = bin.AppendUvarint(b, uint64(len(c.Changes)))
-	for _, one := range c.Changes {
-		b = append(bin.AppendString(b, one.Path), byte(one.Op))
-		b = bin.AppendString(b, one.Value)
+	for _, change := range c.Changes {
+		b = append(bin.AppendString(b, change.Path), byte(change.Op))
+		b = bin.AppendString(b, change.Value)
 	}
 	b = bin.AppendString(b, c.Sent)
 	if !more {
@@ -173,7 +173,7 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // nullProperties returns the deleted properties that the update's log entry shows as null, from format level 11. It
-// returns none if the field Sent is set, because that already names them.
+// returns none if the field Sent is set, because Sent already names the deleted properties.
 func (c *UpdateConversation) nullProperties(t *txn) []string {
 	if !t.AtLevel(11) || len(c.Sent) > 0 {
 		return nil

@@ -22,7 +22,8 @@ type edit struct {
 // absent is the value of a deleted property in edit.docs.
 type absent struct{}
 
-// namePath is the path of the conversation's name. So a [Change] cannot address a property called "name".
+// namePath is the path of the conversation's name. Because this path is taken, a [Change] cannot address a property
+// called "name".
 const namePath = "name"
 
 var (
@@ -121,7 +122,7 @@ func (e *edit) doc(name string) (value any, present bool, err error) {
 	return value, err == nil, err
 }
 
-// encode writes the values that operations have changed back to e.properties.
+// encode writes the changed values in e.docs back to e.properties.
 func (e *edit) encode() error {
 	var set []Property
 	var unset []string
@@ -143,7 +144,7 @@ func (e *edit) encode() error {
 }
 
 // diffJSON returns a JSON object that has the current value of each changed path. It omits deleted values and values
-// that are not JSON. The exception is the deleted properties that the parameter lists, which appear as null.
+// that are not JSON. As an exception, a deleted property appears as null if the parameter removed lists it.
 func (e *edit) diffJSON(removed []string) ([]byte, error) {
 	diff := map[string]any{}
 	for _, name := range removed {

@@ -35,8 +35,8 @@ func (c *MoveDeviceCursor) Decode(in *bin.Reader) {
 	c.Delivered = wire.Seq(in.Uvarint())
 }
 
-// maxDevices bounds a member's device cursors. A cursor for one more device replaces the one that was moved least
-// recently.
+// maxDevices bounds a member's device cursors. At this limit, the cursor of a new device replaces the cursor that was
+// moved least recently.
 const maxDevices = 16
 
 func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -67,7 +67,7 @@ func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Seq: delivered, Timestamp: t.Stamp, Count: 1}
 }
 
-// evictDeviceCursor deletes a member's least recently moved device cursor if they already have maxDevices.
+// evictDeviceCursor deletes a member's least recently moved device cursor if the member already has maxDevices cursors.
 func evictDeviceCursor(t *txn, s kernel.Scope, user wire.UserID) {
 	n := 0
 	var oldest []byte

@@ -8,9 +8,11 @@ import (
 )
 
 const (
-	// receiptMembers is the size limit for per-message receipts. In a conversation with more members, senders get none.
+	// receiptMembers is the most members that a conversation with per-message receipts can have. In a larger
+	// conversation, senders get no such receipts.
 	receiptMembers = 2
-	// One cursor move reports at most the newest maxReceipts messages, and scans at most maxReceiptScan to find them.
+	// One cursor move reports receipts for at most the newest maxReceipts messages, and scans at most maxReceiptScan
+	// messages to find them.
 	maxReceipts    = 100
 	maxReceiptScan = 300
 )
@@ -40,13 +42,13 @@ func (m *CursorMove) receiptRequests(t *txn, c *conversation, after, upto wire.S
 	scanned := 0
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(after)+1), c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.ScanBack(lo, hi, func(key, value []byte) bool {
-		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
+		message, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
 		if err != nil {
 			t.Fail(err)
 			return false
 		}
-		if one.Receipt && one.From != "" && one.From != m.User && one.visibleTo(m.User) {
-			found = append(found, Asked{ID: one.ID, Seq: one.Seq, From: one.From, Timestamp: one.Timestamp})
+		if message.Receipt && message.From != "" && message.From != m.User && message.visibleTo(m.User) {
+			found = append(found, Asked{ID: message.ID, Seq: message.Seq, From: message.From, Timestamp: message.Timestamp})
 		}
 		scanned++
 		return len(found) < maxReceipts && scanned < maxReceiptScan

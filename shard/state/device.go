@@ -13,9 +13,10 @@ import (
 // login has a number: the time at which the device's previous login ended, plus one. Sessions, session tokens and push
 // tokens carry that number.
 //
-// The end times of a user's logins strictly increase. So a login has ended exactly if its number is not greater than
-// the device's last end time, regardless of the clocks of nodes and apps. This also lets one command revoke all
-// sessions and tokens of a login, whichever slots store them.
+// The end times of a user's logins strictly increase, regardless of the clocks of nodes and apps. So when a login ends,
+// the recorded end time is at least the login's number. A login has therefore ended if and only if its number is not
+// greater than the device's last end time. This rule also lets one command revoke all sessions and tokens of a login,
+// whichever slots store them: the command only has to record the end time.
 
 // LoginEnd is how a device's last login ended.
 type LoginEnd struct {
@@ -53,8 +54,9 @@ type Device struct {
 	End       LoginEnd
 
 	// Token is the fingerprint of the access token that signed the device in. Revoked is the fingerprint of the token
-	// from its previous login. Comparing times alone would miss a token that was issued in the same second as the
-	// sign-out, or by a clock that runs ahead.
+	// from the device's previous login. The fingerprints are needed because comparing a token's issue time with the
+	// sign-out time is not enough. That comparison would fail to revoke a token that was issued in the same second as
+	// the sign-out, or by a clock that runs ahead.
 	Token, Revoked uint64
 }
 
@@ -79,8 +81,8 @@ type Devices struct {
 	// ActiveAt is when the user was last counted among a day's active users, in milliseconds.
 	ActiveAt int64 `json:",omitempty"`
 	// Forgotten is the latest login end among the devices that were evicted from the list, in milliseconds. Any
-	// unlisted device could be an evicted one. So an unlisted device cannot use a push token, or a login to the app's
-	// back end, from before this time.
+	// unlisted device might be an evicted one. So an unlisted device cannot use a push token that was registered before
+	// this time. Nor can it use a login to the app's back end that happened before this time.
 	Forgotten int64 `json:",omitempty"`
 
 	// These are stored in the user's main row, the [userHead].
@@ -141,14 +143,14 @@ func (d *Devices) Find(name string) *Device {
 }
 
 // Named returns the name of the device whose name or PushID is one of the ids, or "". The ids are those of a LeanCloud
-// installation. It prefers a device that is signed in.
+// installation. If several devices match, Named prefers one that is signed in.
 func (d *Devices) Named(ids ...string) (name string) {
 	for i := range d.All {
-		one := &d.All[i]
-		if !slices.Contains(ids, one.Name) && (one.PushID == "" || !slices.Contains(ids, one.PushID)) {
+		device := &d.All[i]
+		if !slices.Contains(ids, device.Name) && (device.PushID == "" || !slices.Contains(ids, device.PushID)) {
 			continue
 		}
-		if name = one.Name; one.SignedIn {
+		if name = device.Name; device.SignedIn {
 			break
 		}
 	}
@@ -158,8 +160,8 @@ func (d *Devices) Named(ids ...string) (name string) {
 // lastEnd returns how the last login of the named device ended.
 func (d *Devices) lastEnd(name string) LoginEnd {
 	end := d.Unlisted
-	if one := d.Find(name); one != nil {
-		end = one.End
+	if device := d.Find(name); device != nil {
+		end = device.End
 	}
 	if end.At < d.ValidAfter {
 		return LoginEnd{At: d.ValidAfter, Reason: wire.EndKicked, ValidAfter: d.ValidAfter}
@@ -170,17 +172,18 @@ func (d *Devices) lastEnd(name string) LoginEnd {
 // Login returns the number of a device's current login, or of its next one if it is signed out.
 func (d *Devices) Login(name string) int64 { return d.lastEnd(name).At + 1 }
 
-// Records reports whether a sign-in at this time is already recorded, so that the command can be skipped.
+// Records reports whether d already records the sign-in c at the time now, so that the command can be skipped.
 func (d *Devices) Records(c *SignInDevice, now int64) bool {
 	if c.Name == "" {
 		return d.activeOn(now)
 	}
-	one := d.Find(c.Name)
-	return one != nil && one.SignedIn && one.DeviceInfo == c.DeviceInfo && (c.Token == 0 || c.Token == one.Token) &&
-		one.LastLogin/millisPerDay >= now/millisPerDay
+	device := d.Find(c.Name)
+	return device != nil && device.SignedIn && device.DeviceInfo == c.DeviceInfo && (c.Token == 0 || c.Token == device.Token) &&
+		device.LastLogin/millisPerDay >= now/millisPerDay
 }
 
-// nextEnd returns the time to record when a login ends: now, or just after the latest end if that is later.
+// nextEnd returns the time to record when a login ends. That time is now, unless the user's latest recorded end is not
+// earlier than now. In that case it is one millisecond after that end.
 func (d *Devices) nextEnd(now int64) int64 {
 	at := max(now, d.ValidAfter+1, d.Unlisted.At+1)
 	for i := range d.All {

@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// MaxDevices is how many devices of a user are recorded, signed in or not. Evicting a device's record for a newer
-	// one does not sign the device out.
+	// MaxDevices is how many devices of a user are recorded, signed in or not. Evicting a device's record to make room
+	// for another device does not sign the evicted device out.
 	MaxDevices = 64
 
 	millisPerDay = 24 * 60 * 60 * 1000
@@ -18,8 +18,8 @@ const (
 
 // ensure returns the device with this name. If there is none, it adds one that is signed out.
 func (d *Devices) ensure(name string, now int64) *Device {
-	if one := d.Find(name); one != nil {
-		return one
+	if device := d.Find(name); device != nil {
+		return device
 	}
 	end := d.lastEnd(name)
 	if len(d.All) >= MaxDevices {
@@ -40,8 +40,9 @@ const (
 	costRevocation             // the record revokes an access token that has not expired
 )
 
-// dropOne evicts the oldest of the cheapest records. That record's restrictions then apply to all devices that have no
-// record. Refusing too much is safer than accepting a revoked token or notifying a stolen phone.
+// dropOne evicts the record with the lowest [dropCost], or the oldest such record if there are several. The evicted
+// record's restrictions then apply to all devices that have no record. That can refuse a valid sign-in or push
+// notification, which is safer than accepting a revoked token or notifying a stolen phone.
 func (d *Devices) dropOne(now int64) {
 	signedIn := 0
 	for i := range d.All {
@@ -49,18 +50,18 @@ func (d *Devices) dropOne(now int64) {
 			signedIn++
 		}
 	}
-	cost := func(one *Device) (dropCost, int64) {
+	cost := func(device *Device) (dropCost, int64) {
 		switch {
-		case one.End.ValidAfter > max(now-revocationMillis, d.lastEnd("").ValidAfter):
-			return costRevocation, one.End.At
-		case one.SignedIn:
-			return costListing, one.LastLogin
-		case one.isLeanCloudWebSDK():
-			return costNothing, one.End.At
+		case device.End.ValidAfter > max(now-revocationMillis, d.lastEnd("").ValidAfter):
+			return costRevocation, device.End.At
+		case device.SignedIn:
+			return costListing, device.LastLogin
+		case device.isLeanCloudWebSDK():
+			return costNothing, device.End.At
 		case signedIn > MaxDevices/2:
-			return costLastPushBlock, one.End.At
+			return costLastPushBlock, device.End.At
 		default:
-			return costPushBlock, one.End.At
+			return costPushBlock, device.End.At
 		}
 	}
 	drop := 0
@@ -82,8 +83,8 @@ func (d *Devices) dropOne(now int64) {
 	d.All = slices.Delete(d.All, drop, drop+1)
 }
 
-// isLeanCloudWebSDK reports whether the device is LeanCloud's web SDK, which is a new device on each page load and has
-// no push token. Quorate's own web clients differ in that they sign in with an access token.
+// isLeanCloudWebSDK reports whether the device is LeanCloud's web SDK. That SDK appears as a new device on each page
+// load, and has no push token. Quorate's own web clients do not match, because they sign in with an access token.
 func (d *Device) isLeanCloudWebSDK() bool {
 	return d.Platform == "web" && d.PushID == "" && d.Token == 0 && d.Revoked == 0
 }
@@ -93,13 +94,13 @@ func (d *Device) isLeanCloudWebSDK() bool {
 func (u *user) enforceLimit(t *txn, d *Devices, limit uint32, isCounted func(*Device) bool) {
 	seen := uint32(0)
 	for i := len(d.All) - 1; i >= 0 && limit > 0; i-- {
-		one := &d.All[i]
-		if !one.SignedIn || !isCounted(one) {
+		device := &d.All[i]
+		if !device.SignedIn || !isCounted(device) {
 			continue
 		}
 		if seen++; seen > limit {
-			one.signOut(d.nextEnd(t.Stamp), wire.EndDeviceLimit, true)
-			u.closeSessions(t, &Entry{Device: one.Name, Until: one.End.At, Login: uint64(wire.EndDeviceLimit)})
+			device.signOut(d.nextEnd(t.Stamp), wire.EndDeviceLimit, true)
+			u.closeSessions(t, &Entry{Device: device.Name, Until: device.End.At, Login: uint64(wire.EndDeviceLimit)})
 		}
 	}
 }

@@ -6,9 +6,9 @@ import (
 )
 
 // redateLogins repairs revocation times that a wrong clock has set in the future, by moving them to the present.
-// Otherwise every new access token would count as revoked, and the user could not sign in. Login numbers (see
-// device.go) do not change, so logins that have ended stay ended. The caller must not write back a [Devices] that it
-// read before this call.
+// Without this repair, every new access token would count as revoked, and the user would be unable to sign in. Login
+// numbers (see device.go) do not change, so logins that have ended stay ended. The caller must not write back a
+// [Devices] that it read before this call.
 func (u *user) redateLogins(t *txn) {
 	if !t.AtLevel(kernel.RewindLevel) || mutant.On(mutant.RevokedForAYear) { // a planted bug, see package mutant
 		return

@@ -12,7 +12,7 @@ import (
 // SignInDevice records a device's login, and signs out the oldest devices that exceed the limits. A login lasts from a
 // sign-in until the sign-out, and has a number: see device.go.
 //
-// The command also counts the user as active on that day. If the device has no name, it does nothing else.
+// The command also counts the user as active on that day. If the device has no name, that is the command's only effect.
 type SignInDevice struct {
 	DeviceInfo
 
@@ -52,16 +52,16 @@ func (c *SignInDevice) apply(t *txn, h *kernel.Header) kernel.Result {
 		u.writeDevices(t, &d)
 		return kernel.Result{Timestamp: t.Stamp}
 	}
-	one := *d.ensure(c.Name, t.Stamp)
-	begins := !one.SignedIn || one.Platform != c.Platform
-	one.DeviceInfo, one.LastLogin, one.Token = c.DeviceInfo, t.Stamp, cmp.Or(c.Token, one.Token)
+	device := *d.ensure(c.Name, t.Stamp)
+	begins := !device.SignedIn || device.Platform != c.Platform
+	device.DeviceInfo, device.LastLogin, device.Token = c.DeviceInfo, t.Stamp, cmp.Or(c.Token, device.Token)
 	if begins {
-		one.SignedIn, one.Since = true, t.Stamp
-		d.All = append(slices.DeleteFunc(d.All, func(o Device) bool { return o.Name == c.Name }), one)
+		device.SignedIn, device.Since = true, t.Stamp
+		d.All = append(slices.DeleteFunc(d.All, func(o Device) bool { return o.Name == c.Name }), device)
 		u.enforceLimit(t, &d, c.MaxOnPlatform, func(o *Device) bool { return o.Platform == c.Platform })
 		u.enforceLimit(t, &d, c.Max, func(*Device) bool { return true })
 	} else {
-		*d.Find(c.Name) = one
+		*d.Find(c.Name) = device
 	}
 	u.writeDevices(t, &d)
 	return kernel.Result{Timestamp: t.Stamp, Existed: !begins}
@@ -118,9 +118,10 @@ func (c *SignOutDevice) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// tracksLogins reports whether older commands, such as [Kick], must also end logins. Format level 11 added logins. If
-// the user has a devices row, all nodes have reached that level, even if the leader that proposed this entry had not
-// seen it yet.
+// tracksLogins reports whether commands that predate logins, such as [Kick], must also end logins. Format level 11
+// added logins, and the row that stores a user's devices. So if the user has that row, all nodes have reached level 11.
+// This holds even if the current Raft entry has a lower level, because the leader that proposed the entry had not yet
+// seen the new level.
 func (u *user) tracksLogins(t *txn) bool {
 	return t.AtLevel(11) || t.Get(u.scope.Key(nil, tableDevices)) != nil
 }

@@ -21,12 +21,13 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 	case before(c.IssuedAt, end.ValidAfter), before(c.LoggedIn, end.ValidAfter):
 		return end.revokedFor()
 	case before(c.LoggedIn, d.Forgotten) && (own == nil || own.Token != 0 && own.Token != c.Token):
-		// The device may have been signed out, and its record evicted since. The login to the back end can be older
-		// than that sign-out. This holds even if a later sign-in has created a new record for the device.
+		// The device might have been signed out, and its record might have been evicted afterwards. The user's login to
+		// the back end might be older than that sign-out, so the credential is treated as revoked. The same risk
+		// remains if a later sign-in with another token has created a new record for the device.
 		return wire.EndSignedOut
 	}
 	if c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
-		return wire.NotEnded // a token that several devices share stays valid for those that are signed in
+		return wire.NotEnded // a token that several devices share stays valid for the devices that are still signed in
 	}
 	for i := range d.All {
 		if d.All[i].Revoked == c.Token {
@@ -48,13 +49,13 @@ func (e LoginEnd) revokedFor() wire.EndReason {
 // Reaches reports whether notifications may be sent to a push token. The parameters describe the token's registration:
 // the device's name, its login number (0 if unknown), and the time in milliseconds.
 func (d *Devices) Reaches(name string, login, registeredAt int64) bool {
-	switch one := d.Find(name); {
-	case d.Banned, one == nil && d.Forgotten != 0 && registeredAt <= d.Forgotten:
+	switch device := d.Find(name); {
+	case d.Banned, device == nil && d.Forgotten != 0 && registeredAt <= d.Forgotten:
 		return false
 	case login != 0:
 		return login > d.lastEnd(name).At
-	case one != nil:
-		return one.SignedIn
+	case device != nil:
+		return device.SignedIn
 	default:
 		return registeredAt > d.lastEnd(name).At
 	}

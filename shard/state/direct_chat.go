@@ -58,8 +58,9 @@ func (r *PairRules) readIfSet(in *bin.Reader) {
 	}
 }
 
-// OpenPair creates the direct chat of two users, unless it exists (Result.Existed). A chat that the app has destroyed
-// is created again, and its offsets and sequence numbers continue.
+// OpenPair creates the direct chat of two users. If the chat already exists, the command sets Result.Existed instead. A
+// chat that the app has destroyed is created again, and its offsets and sequence numbers continue from their last
+// values.
 type OpenPair struct {
 	User, Other  wire.UserID
 	Rules        PairRules
@@ -127,7 +128,7 @@ func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Res
 	}
 	roster{conv, t}.add(added, func(wire.UserID) Role { return RoleMember })
 	if t.AtLevel(11) && conv.head.seq > conv.head.floorSeq {
-		for _, user := range added { // an erased user's id may now belong to someone else, so hide the history
+		for _, user := range added { // an erased user's id might now belong to someone else, so hide the history
 			m := t.member(conv.scope, user)
 			m.More.ClearedSeq, m.More.ClearedOffset = conv.head.seq, m.JoinedOffset
 			t.writeMember(conv.scope, m)
@@ -136,7 +137,8 @@ func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Res
 	return conv, kernel.Result{}
 }
 
-// initConversation writes the conversation without its members. conv is its tombstone, or nil if it never existed.
+// initConversation writes the conversation without its members. conv is the conversation's tombstone, or nil if the
+// conversation never existed.
 func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 	if conv == nil {
 		conv = &conversation{scope: t.Scope}

@@ -6,7 +6,7 @@ import (
 )
 
 // directChatRefusal returns a refusal if the actor may not write to the other user of a direct chat, because of a block
-// or because they are not friends. If the result silent is true, the refusal must be hidden from the actor.
+// or because the two users are not friends. If silent is true, the refusal must be hidden from the actor.
 func directChatRefusal(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
 	if actor == "" || !IsPair(wire.ConversationID(s.Root)) {
 		return kernel.None, false
@@ -33,7 +33,7 @@ func refuseDirectChat(r kernel.Refusal) kernel.Result {
 }
 
 // Estranged returns a refusal as its error if a member may not write to a direct chat, because of a block or because
-// the users are not friends. If the result silent is true, the refusal must be hidden from the member.
+// the two users are not friends. If silent is true, the refusal must be hidden from the member.
 func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	if !IsPair(r.Conversation) {
 		return false, nil
@@ -46,13 +46,15 @@ func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 }
 
 // maxDroppedScan bounds the dropped messages that one cursor move steps back over. A dropped message is one that only
-// its sender sees, because the recipient blocks them.
+// its sender sees, because the recipient blocks the sender.
 const maxDroppedScan = 1000
 
 // beforeDropped adjusts a move of the user's read or delivery cursor, so that the cursor does not stop on a dropped
-// message from the other user. That sender would otherwise see the message as read. It returns the nearest earlier
-// position that is safe, but does not step back past the cursor's old position. After maxDroppedScan dropped messages
-// it returns the original target, so that earlier messages can still be marked as read.
+// message from the other user. The sender would otherwise see the dropped message as read.
+//
+// The function steps back from the target, to, and returns the first position that is not such a message. It does not
+// step back past the cursor's old position, from. If it finds maxDroppedScan dropped messages in a row, it gives up and
+// returns the original target, so that the messages before them can still be marked as read.
 func (c *conversation) beforeDropped(t *txn, user wire.UserID, from, to wire.Seq) wire.Seq {
 	seq := min(to, c.head.seq)
 	for range maxDroppedScan {

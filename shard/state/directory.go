@@ -7,10 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The directory is the searchable set of an app's public conversations: those with [FeatureListed]. Each has a marker
-// row in its own slot, written by the command that changes the policy. A search reads the markers of all shards. An
-// index in one slot would be cheaper to page through. But it could still show a conversation's name after the
-// conversation was renamed, unlisted or erased.
+// The directory is the searchable set of an app's public conversations: those with [FeatureListed]. Each of them has a
+// marker row in its own slot. The command that changes the conversation's policy also writes the marker. A search reads
+// the markers of all shards. A central index in one slot would be cheaper to page through. But such an index would lag
+// behind the conversations, so it might still show a conversation's name after the conversation was renamed, unlisted
+// or erased.
 
 // updateDirectory writes or deletes the marker to match the policy.
 func (c *conversation) updateDirectory(t *txn, wasListed bool) {
@@ -23,7 +24,7 @@ func (c *conversation) updateDirectory(t *txn, wasListed bool) {
 }
 
 // EachListed calls f for each of the app's directory conversations in this shard, in no particular order. It skips
-// those that have banned the user.
+// conversations from which the user is banned.
 func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation)) error {
 	v, err := s.View()
 	if err != nil {

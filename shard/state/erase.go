@@ -11,8 +11,8 @@ import (
 )
 
 // Erase removes the data of a user or of a conversation from the given rows. It changes only rows that match
-// [Erasure.Concerns] or [Erasure.Scrubs]. It can create new matching rows, such as the log entry that removes a member.
-// So the caller repeats the command until no row matches.
+// [Erasure.Concerns] or [Erasure.Scrubs]. Applying the command can create new matching rows, such as the log entry that
+// removes a member. So the caller repeats the command until no row matches.
 type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -39,7 +39,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
-		// Outbox rows are left to be delivered, because their recipients depend on them.
+		// Outbox rows are kept so that they can be delivered, because their recipients depend on them.
 		if r.Value = t.Get(r.Key); r.Value == nil || o.Outbox {
 			continue
 		}
@@ -65,7 +65,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // eraseConversationRow advances the erasure of a conversation by one step. The first step destroys the conversation.
-// Once all its members have been notified, later steps delete the given row.
+// Once all its members have been notified, each later step deletes the row with the given key.
 func eraseConversationRow(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
@@ -78,9 +78,9 @@ func eraseConversationRow(c roster, key []byte) {
 	}
 }
 
-// eraseUser deletes all of a user's own rows in one command, because they refer to each other. It keeps the numbers
-// from the user's main row, the [userHead], and stores them under a hash of the id. Otherwise old tokens would be valid
-// again, a ban would be lifted, and offsets would be reused.
+// eraseUser deletes all of a user's own rows in one command, because the rows refer to each other. It keeps the times
+// and offsets from the user's main row, the [userHead], and stores them under a hash of the user's id. If these values
+// were lost, old tokens would be valid again, a ban would be lifted, and log offsets would be reused.
 func eraseUser(t *txn, s kernel.Scope) {
 	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
@@ -125,13 +125,13 @@ func eraseOwnedRow(c roster, user wire.UserID, o *RowOwner, r Row) {
 	}
 }
 
-// eraseMember removes a member, and transfers their ownership. In a destroyed conversation, a timer removes the members
-// instead.
+// eraseMember removes a member. If they own the conversation, it transfers the ownership. In a destroyed conversation,
+// a timer removes the members instead.
 func eraseMember(c roster, user wire.UserID) {
 	if c.head.flags&headGone == 0 || c.isRetracted(c.t) {
 		c.update(c.t)
-		// A LeanCloud conversation in which no roles were ever assigned needs no owner. It gets no successor, because
-		// an owner could never leave it.
+		// A LeanCloud conversation in which no roles were ever assigned needs no owner. No successor is appointed
+		// there, because the new owner would be unable to leave the conversation.
 		if !c.info.Policy.creatorOwns() || c.head.flags&headRoles != 0 {
 			c.appointSuccessor(user)
 		}
@@ -168,8 +168,8 @@ func (e *Erasure) anonymizeRow(c roster, o *RowOwner, r Row) {
 }
 
 // anonymizeCreator replaces the erased creator in the cached conversation. From format level 11, a group without other
-// members also loses its name and properties. That must be decided now. After this erasure, the creator's text cannot
-// be distinguished from text that a later member or the app wrote.
+// members also loses its name and properties. Whether to delete them must be decided during this erasure. Afterwards,
+// the creator's text cannot be distinguished from text that a later member or the app wrote.
 func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 	c.info.Creator = Erased
 	if !c.t.AtLevel(11) || !c.isGroupOfOnly(user) {

@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Some rows are kept by an erasure, but hold a copy of deleted content, such as a quote. From format level 11, an
-// erasure scrubs those rows: it removes the copy.
+// Some rows survive an erasure, but hold a copy of deleted content, such as a quote. From format level 11, an erasure
+// scrubs those rows, which means that it removes the copy.
 //
-// Most rules here do not look for the user's id. They look for the placeholder [Erased], or for an original that no
-// longer exists. So every erasure also removes the copies that older releases left behind in the app, when they erased
-// or trimmed data.
+// Most rules in this file do not look for the user's id. They look for the placeholder [Erased], or for an original
+// that no longer exists. So the rules also match copies that are unrelated to the current erasure. Older releases left
+// such copies behind when they erased or trimmed data, and a later erasure in the same app removes them.
 
 // scrubber finds such copies. The functions for [rowKind.scrub] are its methods.
 type scrubber struct {
@@ -22,14 +22,14 @@ type scrubber struct {
 	rows kernel.Reader
 }
 
-// Scrubs reports whether [Erase] would keep a row but remove a copy from it, as it does from format level 11. It reads
-// related rows from r, which must not be in the middle of a scan.
+// Scrubs reports whether [Erase] would keep a row but remove a copy from the row, as Erase does from format level 11.
+// Scrubs reads related rows from r, which must not be in the middle of a scan.
 func (e *Erasure) Scrubs(r kernel.Reader, key, value []byte) bool {
 	s := scrubber{e, r}
 	return s.scrubbed(key, value) != nil
 }
 
-// scrubbed returns a row's value without the copy, or nil if it has none.
+// scrubbed returns a row's value without the copy, or nil if the row holds no copy.
 func (s *scrubber) scrubbed(key, value []byte) []byte {
 	scrub := rowKindOf(kernel.KeyTable(key)).scrub
 	if scrub == nil {
@@ -49,7 +49,7 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 	}
 	t.Put(r.Key, value)
 	if o, _ := OwnerOf(r.Key); o.table == tableMessage {
-		if c := t.conversation(o.conversationScope()); c != nil { // during a restore, the conversation may not exist yet
+		if c := t.conversation(o.conversationScope()); c != nil { // during a restore, the conversation might not exist yet
 			c.noteRewritten(t, wire.Seq(kernel.LastNumber(r.Key)))
 			c.dropSearchFilter(t, wire.Seq(kernel.LastNumber(r.Key)))
 			listUpdater{c, t}.invalidate()
@@ -95,7 +95,7 @@ func (s *scrubber) erasedChange(_ *RowOwner, value []byte) []byte {
 	return appendEntryRow(nil, e)
 }
 
-// banReason removes the reason of a ban by an erased user. The ban stays.
+// banReason removes the reason from a ban that an erased user has issued. The ban stays.
 func (s *scrubber) banReason(_ *RowOwner, value []byte) []byte {
 	r, err := decodeBannedRow(value)
 	if s.User == "" || err != nil || r.By != Erased || r.Reason == "" {
@@ -115,8 +115,8 @@ func (s *scrubber) decisionReason(_ *RowOwner, value []byte) []byte {
 	return encodeRow(&a)
 }
 
-// willMention removes the user from the mentions of another user's will, the message that is sent when their last
-// session is lost.
+// willMention removes the erased user from the mentions of another user's will. A will is the message that is sent when
+// its owner's last session is lost.
 func (s *scrubber) willMention(_ *RowOwner, value []byte) []byte {
 	w, err := decodeWillRow(value)
 	if s.User == "" || err != nil || !slices.Contains(w.Mentions, s.User) {
@@ -129,8 +129,9 @@ func (s *scrubber) willMention(_ *RowOwner, value []byte) []byte {
 // storedResponse removes an erased user's content from a command result that is kept for retries. Two kinds of results
 // have such content:
 //
-//   - The result of the user's update of a conversation has the properties that they set.
-//   - The result of another user's change of message extensions has the values that it conflicted with.
+//   - If the erased user has updated a conversation, the result has the properties that they set.
+//   - If another user's change of message extensions has failed with a conflict, the result has the conflicting values.
+//     The erased user might have written those values.
 func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 	if s.User == "" {
 		return nil
@@ -149,7 +150,7 @@ func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 				data = encodeRow(&conflicts)
 			}
 		}
-	case r.Data[0] == '{' && s.authorIsGone(o, r.Offset): // an import's result also has Data, but not JSON
+	case r.Data[0] == '{' && s.authorIsGone(o, r.Offset): // an import's result also has Data, but that Data is not JSON
 		data = nil
 	}
 	if bytes.Equal(data, r.Data) {
@@ -165,8 +166,8 @@ func (s *scrubber) authorIsGone(o *RowOwner, offset wire.Offset) bool {
 	return err != nil || e.Actor == Erased
 }
 
-// joinRequestText removes the text of a join request, or of the decision on it, from a user's log when the conversation
-// is erased.
+// joinRequestText scrubs an entry of a user's log when a conversation is erased. It removes the text of a request to
+// join that conversation, or the text of the decision on such a request.
 func (s *scrubber) joinRequestText(_ *RowOwner, value []byte) []byte {
 	if s.Conversation == "" || !bytes.Contains(value, []byte(s.Conversation)) {
 		return nil
@@ -179,8 +180,8 @@ func (s *scrubber) joinRequestText(_ *RowOwner, value []byte) []byte {
 	return appendEntryRow(nil, e)
 }
 
-// draft removes a draft for an erased conversation. Members lose their drafts with the membership, but non-members can
-// have drafts too.
+// draft removes a draft for an erased conversation. A member's draft is already deleted with the membership. This rule
+// is still needed, because non-members can have drafts too.
 func (s *scrubber) draft(o *RowOwner, value []byte) []byte {
 	var c ChatRow
 	id, isChat := bytes.CutPrefix(o.rest, []byte{listChat})

@@ -20,7 +20,8 @@ type Erasure struct {
 const Erased wire.UserID = "\x1aerased"
 
 // Concerns reports whether a row holds data of the user or conversation to erase. An erasure is complete when no row
-// does. A conversation's tombstone does not count, and neither does text that other people have written about the user.
+// holds such data. A conversation's tombstone does not count as such data, and neither does text that other people have
+// written about the user.
 func (e *Erasure) Concerns(key, value []byte) bool {
 	if e.User != "" && !bytes.Contains(key, []byte(e.User)) && !bytes.Contains(value, []byte(e.User)) {
 		return false
@@ -90,8 +91,8 @@ func relationshipHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &b) == nil && (b.Sides[0].User == user || b.Sides[1].User == user)
 }
 
-// listRowBelongsToUser matches the user's own rows in tableLists, and the contact row that another user keeps about
-// them.
+// listRowBelongsToUser matches the user's own rows in tableLists, and the contact rows that other users keep about this
+// user.
 func listRowBelongsToUser(o *RowOwner, _ []byte, user wire.UserID) bool {
 	return o.User == user || bytes.Equal(o.rest, append([]byte{listContact}, user...))
 }

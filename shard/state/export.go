@@ -10,10 +10,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A user's export is an archive of all their personal data. It covers the rows that erasing the user would change, so
-// it is built on [Erasure].
+// A user's export is an archive of all their personal data. The export covers the same rows that erasing the user would
+// change, so it uses [Erasure] to find them.
 //
-// The constants are its sections. Each is one file in the archive, and is produced by a scan of its own tables.
+// The constants are the export's sections. Each section is one file in the archive, and is produced by scanning that
+// section's tables.
 const (
 	sectionProfile       = "profile"
 	sectionLists         = "lists"
@@ -24,7 +25,7 @@ const (
 	sectionFiles         = "files"
 )
 
-// ExportSections returns the sections of a user's export, in order. The last one has their files.
+// ExportSections returns the sections of a user's export, in order. The last section has the user's files.
 func ExportSections() []string {
 	return []string{sectionProfile, sectionLists, sectionConversations, sectionMessages, sectionActivity, sectionAccount, sectionFiles}
 }
@@ -36,11 +37,11 @@ type exportRule struct {
 	// record converts a row into an export record. It is called for the rows that the user's erasure would change. It
 	// must leave out secrets and other users' data. It returns nil if nothing remains.
 	record func(*exportedRow) record.Record
-	// If indirect is set, every row of this kind is converted, because such a row can belong to the user without naming
-	// them.
+	// If indirect is set, every row of this kind is converted, because such a row can belong to the user without
+	// containing the user's id.
 	indirect bool
-	// If ofOthers is set, other users' rows are converted too. By default they are skipped, because data that others
-	// keep about the user belongs to those others.
+	// If ofOthers is set, other users' rows are converted too. By default those rows are skipped, because data that
+	// another person keeps about the user belongs to that person.
 	ofOthers bool
 	// redundant explains why the row needs no export: another row has the same data.
 	redundant string
@@ -52,16 +53,16 @@ func exported(section string, describe func(*exportedRow) record.Record) exportR
 
 func redundant(why string) exportRule { return exportRule{redundant: why} }
 
-// exportedByNode is the rule for the objects that an app stores (package document). The node exports them, because
-// their schemas are not available in this package.
+// exportedByNode is the rule for the objects that an app stores (package document). The node exports those objects,
+// because their schemas are not available in this package.
 func exportedByNode() exportRule { return exportRule{section: sectionAccount} }
 
 // maxExportReads bounds the rows and seeks of one [Erasure.ScanExport].
 const maxExportReads = 20_000
 
-// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export. It stops when the
-// callback returns false, or after maxExportReads. It returns the key at which to resume, or nil at the end. That key
-// never belongs to another app.
+// ScanExport visits the app's rows in [from, end) that might belong to a section of the user's export. It stops when
+// the callback returns false, or after maxExportReads reads. It returns the key at which to resume, or nil at the end.
+// That key never belongs to another app.
 func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, visit func(key, value []byte) bool) (next []byte) {
 	prefixes, reads, stopped := e.exportPrefixes(section), 0, false
 	for next = from; next != nil && !stopped && reads < maxExportReads; {
@@ -89,7 +90,7 @@ func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, 
 func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
 	for table := range rowTable {
 		kind := &rowTable[table]
-		// Files are objects too.
+		// Files are stored as an app's objects, so the files section also scans the table of objects.
 		if kind.export.section != section && (section != sectionFiles || kind.name != "document.Document") {
 			continue
 		}
@@ -102,8 +103,8 @@ func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
 	return prefixes
 }
 
-// seekPrefix reports whether a key, without its leading slot, has one of the prefixes. If not, it also returns the next
-// possible key that has one, or nil after the last slot.
+// seekPrefix reports whether a key, without its leading slot, has one of the prefixes. If the key has none of them,
+// seekPrefix also returns the next possible key that has such a prefix, or nil after the last slot.
 func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
 	slot, rest := key[:2], key[2:]
 	for _, prefix := range prefixes {
@@ -121,7 +122,8 @@ func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
 }
 
 // Export converts a row into a record of the user's export, or returns nil if there is nothing to export. It reads
-// related rows from r, which must not be in the middle of a scan. If a row does not decode, it records the error in r.
+// related rows from r, which must not be in the middle of a scan. If a row does not decode, Export records the error in
+// r.
 func (e *Erasure) Export(r kernel.Reader, key, value []byte) record.Record {
 	rule := &rowKindOf(kernel.KeyTable(key)).export
 	if rule.record == nil || !rule.indirect && !e.Concerns(key, value) {
@@ -170,7 +172,7 @@ func decoded[T any](x *exportedRow, decode func([]byte) (T, error)) T {
 	return v
 }
 
-// nameOfValue returns the name of an enum's value, or its number if it has none.
+// nameOfValue returns the name of an enum's value, or the value's number if it has no name.
 func nameOfValue[T ~uint8](v T, names ...string) any {
 	if int(v) < len(names) {
 		return names[v]

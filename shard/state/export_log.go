@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// entryEvents has the name under which each kind of log entry appears in a user's data export. Other kinds appear with
-// their number.
+// entryEvents has the name under which each kind of log entry appears in a user's data export. A kind that is not
+// listed here appears with its number.
 //
 //nolint:gochecknoglobals // a lookup table
 var entryEvents = map[EntryKind]string{
@@ -82,8 +82,8 @@ func changeFields(e *Entry) record.Record {
 		return record.Record{"options", e.Choices().Options()}
 	case EntryExtended, EntryAttributes:
 		changed := map[string]string{}
-		for _, one := range DecodeExtensions(e.Changed) {
-			changed[one.Key] = one.Value
+		for _, extension := range DecodeExtensions(e.Changed) {
+			changed[extension.Key] = extension.Value
 		}
 		return record.Record{"changed", changed}
 	default:
@@ -92,8 +92,8 @@ func changeFields(e *Entry) record.Record {
 }
 
 // exportUserEntry exports an entry of the user's own log, without the details of other users' join requests. From
-// another user's log it exports only the text of a friend request that this user sent, because the log keeps that text
-// after the request ends.
+// another user's log it exports only the text of a friend request that the exported user sent. That text is included
+// because the recipient's log keeps it after the request has ended.
 func exportUserEntry(x *exportedRow) record.Record {
 	e := x.entry()
 	switch {
@@ -112,7 +112,7 @@ func exportUserEntry(x *exportedRow) record.Record {
 }
 
 // exportPeopleEvent exports an event about the user that is queued for the app's webhook. It skips other users' events,
-// which could reveal that those users block this one.
+// because those events might reveal who blocks the exported user.
 func exportPeopleEvent(x *exportedRow) record.Record {
 	var row peopleEventRow
 	x.read(&row)

@@ -4,8 +4,8 @@ import (
 	"github.com/quorate/quorate/internal/record"
 )
 
-// These functions convert a user's rows in a conversation into records of their data export: see [exportRule.record].
-// They never name the moderators who acted on the user.
+// These functions convert a user's rows in a conversation into records of the user's data export: see
+// [exportRule.record]. The records never name the moderators who acted on the user.
 
 func exportCreated(x *exportedRow) record.Record {
 	return x.record("conversation_created", "time", record.Time(decoded(x, decodeInfo).Created))
@@ -81,7 +81,7 @@ func exportRelationship(x *exportedRow) record.Record {
 	var b relationship
 	x.read(&b)
 	own, _ := b.sides(x.user)
-	if own.Tie == (Tie{}) { // the row may exist only because the other user blocks this one
+	if own.Tie == (Tie{}) { // the row might exist only because the other user blocks this one
 		return nil
 	}
 	return x.record("relationship", tieFields(&own.Tie)...)

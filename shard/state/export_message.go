@@ -9,11 +9,11 @@ import (
 )
 
 // These functions convert messages and their related rows into records of a user's data export: see
-// [exportRule.record]. For another user's message they export only the id and the time. None of them reveals that
+// [exportRule.record]. For another user's message they export only the id and the time. No exported record reveals that
 // someone blocks the user.
 
-// message loads the message in the row's conversation whose sequence number is at the start of b. It returns nil if the
-// message no longer exists.
+// message loads a message from the row's conversation. The first 8 bytes of b are the message's sequence number. The
+// result is nil if the message no longer exists.
 func (x *exportedRow) message(b []byte) *Message {
 	return loadMessage(x.rows, x.conversationScope(), wire.Seq(binary.BigEndian.Uint64(b)))
 }
@@ -23,17 +23,17 @@ func exportMessage(x *exportedRow) record.Record {
 	if m == nil || m.From != x.user && !m.visibleTo(x.user) {
 		return nil
 	}
-	which := record.Record{"id", m.ID, "seq", m.Seq, "time", record.Time(m.Sent())}
+	identity := record.Record{"id", m.ID, "seq", m.Seq, "time", record.Time(m.Sent())}
 	switch {
 	case m.Is(TraitCall) && m.More.Call != nil:
 		return x.call(m.More.Call)
 	case m.From == x.user:
 		(&conversation{scope: x.conversationScope()}).loadStreamText(x.rows, m)
-		return x.record("message", which...).With(ownMessageFields(m)...)
+		return x.record("message", identity...).With(ownMessageFields(m)...)
 	case m.More != nil && m.More.Editor == x.user:
-		return x.record("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
+		return x.record("message_edited_by_you", identity...).With("edited", record.Time(m.Edited))
 	case slices.Contains(m.Targets, x.user) && x.isMember():
-		return x.record("message_to_you", which...)
+		return x.record("message_to_you", identity...)
 	default:
 		return nil
 	}
@@ -180,13 +180,13 @@ func (x *exportedRow) call(c *Call) record.Record {
 	}
 	r := x.record("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
 	var invitees record.Record
-	for _, one := range c.Invitees {
-		state := record.Record{"state", nameOfValue(one.State, "", "ringing", "accepted", "rejected", "cancelled", "timed out")}
-		if one.State == CallCancelled && c.Caller == x.user || one.State != CallCancelled && one.User == x.user {
-			state = state.With("data", one.Data)
+	for _, invitee := range c.Invitees {
+		state := record.Record{"state", nameOfValue(invitee.State, "", "ringing", "accepted", "rejected", "cancelled", "timed out")}
+		if invitee.State == CallCancelled && c.Caller == x.user || invitee.State != CallCancelled && invitee.User == x.user {
+			state = state.With("data", invitee.Data)
 		}
-		if c.Caller == x.user || one.User == x.user {
-			invitees = invitees.With(string(one.User), state)
+		if c.Caller == x.user || invitee.User == x.user {
+			invitees = invitees.With(string(invitee.User), state)
 		}
 	}
 	if c.Caller == x.user {

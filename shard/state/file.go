@@ -9,17 +9,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A file's content is kept in the file store, outside the shard. Its row is stored with its conversation, and names the
-// one message that contains the file. Whether the file is still readable is derived from that message (see
-// [File.orphaned]), so commands that change or remove messages need not update files. Applying a command cannot delete
-// the content. So the row outlives the message until a node has deleted the content: see [DropFile].
+// A file's content is kept in the file store, outside the shard. The file's row is stored with the file's conversation,
+// and names the one message that contains the file. Whether the file is still readable is derived from that message
+// (see [File.orphaned]), so commands that change or remove messages need not update files.
+//
+// Applying a command cannot delete the content, because the content is outside the shard. So the file's row outlives
+// the message until a node has deleted the content: see [DropFile].
 
 const (
 	// MaxFilesPerMessage is how many uploaded files one message may have.
 	MaxFilesPerMessage = 20
 	// unsentMillis is the time limit for sending a file in a message, counted from the start of its upload.
 	unsentMillis = dayMillis
-	// A file is stored in at most maxFileParts parts, whose size is a multiple of filePartUnit.
+	// A file is stored in at most maxFileParts parts. The size of each part but the last is a multiple of filePartUnit.
 	maxFileParts, filePartUnit = 128, 1 << 20
 )
 
@@ -77,8 +79,8 @@ type File struct {
 	Expires  int64       // the deadline for sending it in a message, in Unix milliseconds
 	Parts    []Blob
 	Finished bool
-	Seq      wire.Seq // of its message; 0: not sent
-	Dropped  bool     // it never changes again, and its content is being removed
+	Seq      wire.Seq // the sequence number of the file's message; 0: not sent
+	Dropped  bool     // the file never changes again, and its content is being removed
 	Copy     FileCopy `json:",omitzero"`
 }
 
@@ -100,10 +102,11 @@ func (v *File) Blobs() []Blob {
 	return all
 }
 
-// orphaned reports whether a file's message no longer contains it, or whether it has expired unsent.
+// orphaned reports whether a file's message no longer contains the file, or whether the file has expired without being
+// sent.
 func (v *File) orphaned(r kernel.Reader, c *conversation, id string, now int64) bool {
 	switch {
-	case c == nil: // during a restore, the conversation may not exist yet
+	case c == nil: // during a restore, the conversation might not exist yet
 		return v.Dropped
 	case v.Dropped, c.live(now) != kernel.None:
 		return true
@@ -170,7 +173,7 @@ func (c *conversation) checkFiles(t *txn, ids []string, seq wire.Seq) kernel.Res
 	return kernel.Result{}
 }
 
-// attachFiles assigns files to a message. They must have passed checkFiles.
+// attachFiles assigns files to a message. The files must have passed checkFiles.
 func (c *conversation) attachFiles(t *txn, ids []string, seq wire.Seq) {
 	for _, id := range ids {
 		if file := loadFile(t, c.scope, id); file != nil && file.Seq == 0 {
@@ -181,7 +184,7 @@ func (c *conversation) attachFiles(t *txn, ids []string, seq wire.Seq) {
 }
 
 // appendFileIDs appends the file ids, which are the last field of a send or edit command. Without files it appends
-// nothing, which is the encoding from before format level 12.
+// nothing, so that the command keeps its encoding from before format level 12.
 func appendFileIDs(b []byte, ids []string) []byte {
 	if len(ids) == 0 {
 		return b
@@ -224,8 +227,8 @@ func startsWithLetters(b []byte, letters string) bool {
 	return true
 }
 
-// disableFileElements changes the content type of a streamed message whose text appears to refer to files, so that it
-// is treated as ordinary text. Such references have never passed checkFiles.
+// disableFileElements changes the content type of a streamed message whose text appears to refer to files, so that the
+// message is treated as ordinary text. The references must not take effect, because they have never passed checkFiles.
 func (m *Message) disableFileElements(t *txn) {
 	if t.AtLevel(notificationsLevel) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
 		m.ContentType = "text/markdown"

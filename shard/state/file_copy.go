@@ -9,9 +9,9 @@ import (
 // FileCopy holds the fields that only the files of a forwarded message have. It needs format level 13.
 type FileCopy struct {
 	Author wire.UserID // who uploaded or merged the original; erasing that user removes the copy too
-	Merged bool        // it is a merged file: a bundle of forwarded messages, stored as [MergedMessage] rows
-	// Within is the id of the outermost merged file that contains this file, if any. The message that carries that
-	// outer file determines who can read this one, and for how long.
+	Merged bool        // the file is a merged file: a bundle of forwarded messages, stored as [MergedMessage] rows
+	// Within is the id of the outermost merged file that contains this file, if any. The message that carries the
+	// outermost file also determines who can read this inner file, and for how long.
 	Within string
 }
 
@@ -20,8 +20,8 @@ func (c *FileCopy) fields(f *fieldCodec) {
 	idField(f, &c.Within)
 }
 
-// copyField encodes or decodes the last field of a file's row. An uploaded file omits it, which keeps the encoding from
-// before level 13.
+// copyField encodes or decodes the last field of a file's row. The field is omitted for a file that is not a copy, so
+// that such a row keeps its encoding from before level 13.
 func (v *File) copyField(f *fieldCodec) {
 	if v.Copy != (FileCopy{}) || f.in != nil && f.in.Len() > 0 {
 		f.values(&v.Copy)

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hold keeps a file as evidence for a pending abuse report, even after the file's message is gone. Only the app can
-// read the file then, and an erasure still removes it. A hold on a merged file (a bundle of forwarded messages) also
-// covers the files within it.
+// A hold keeps a file as evidence for a pending abuse report, even after the file's message is gone. Once the message
+// is gone, only the app can read the file. An erasure removes a file despite a hold. A hold on a merged file (a bundle
+// of forwarded messages) also covers the files within the merged file.
 
 // HoldFiles places or releases one report's holds on the files of a message. It is idempotent.
 type HoldFiles struct {
@@ -60,13 +60,13 @@ func holdPrefix(s kernel.Scope, id string) []byte {
 	return kernel.AppendShort(s.Key(nil, tableHold), id)
 }
 
-// held reports whether a report holds a file.
+// held reports whether an abuse report has a hold on the file.
 func (v *File) held(r kernel.Reader, s kernel.Scope, id string) bool {
 	outer := v.outermost(r, s)
 	return !v.Dropped && outer != nil && !outer.Dropped && countRows(r, holdPrefix(s, cmp.Or(v.Copy.Within, id)), 1) > 0
 }
 
-// hasHolds reports whether a report holds any file of the conversation.
+// hasHolds reports whether an abuse report has a hold on any file of the conversation.
 func (c *conversation) hasHolds(r kernel.Reader) bool {
 	return countRows(r, c.scope.Key(nil, tableHold), 1) > 0
 }

@@ -9,8 +9,8 @@ import (
 )
 
 // A merged message forwards several messages as one bundle. It refers to a merged file: a [File] whose content is the
-// copies of those messages. The copies are stored as rows instead of in the file store, so that erasing a user can find
-// their messages among them. A merged file is sent, read and deleted like any other file.
+// copies of those messages. The copies are stored as rows instead of in the file store, so that the erasure of a user
+// can find the copies of that user's messages. A merged file is sent, read and deleted like any other file.
 
 // MaxMerged bounds the messages in a merged file, not counting those in nested merged files.
 const MaxMerged = 300
@@ -109,7 +109,8 @@ func (c *AddMerged) apply(t *txn, _ *kernel.Header) kernel.Result {
 }
 
 // Merged returns a page of a merged file's messages, starting at a position. It also returns the position of the next
-// page, or 0. The app can also read a file that is kept as evidence for an abuse report: see [HoldFiles].
+// page, or 0 after the last page. The app can also read a file that is kept as evidence for an abuse report: see
+// [HoldFiles].
 func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []MergedMessage, next wire.Seq, err error) {
 	v, err := s.View()
 	if err != nil {

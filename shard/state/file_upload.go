@@ -130,14 +130,14 @@ type DropStep uint8
 // The steps. Their numbers are durable.
 const (
 	DropIfOrphaned DropStep = iota // marks the file as dropped if it has expired unsent or lost its message, unless a report holds it
-	DropAlways                     // marks it as dropped in any case; for an erasure
+	DropAlways                     // marks the file as dropped in any case; for an erasure
 	DropRow                        // deletes the row of a dropped file
 	dropStepEnd
 )
 
-// DropFile performs one of the two steps that delete a file. The first step marks the file as dropped, and returns it
-// in Result.Data, which is empty if there is nothing to drop. A node then removes the content from the file store. The
-// second step deletes the file's row.
+// DropFile performs one of the two steps that delete a file. The first step marks the file as dropped, and returns the
+// file in Result.Data. Result.Data is empty if there is nothing to drop. A node then removes the content from the file
+// store. The second step deletes the file's row.
 type DropFile struct {
 	FileRef
 	Step DropStep

@@ -8,16 +8,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportConversation imports a conversation from another system, the source, with its original id and times. Only the
-// app may propose it. A conversation that was created in this cluster is left unchanged. One that was imported before
-// is updated:
+// ImportConversation imports a conversation, with its original id and times, from another system. That system is called
+// the source. Only the app may propose the command. A conversation that was created in this cluster is left unchanged.
+// A conversation that was imported before is updated:
 //
 //   - The name and properties come from the system in which they changed last.
 //   - Users who have joined in the source since the last import are added.
 //   - Users who have left in the source are removed, if an import had added them.
 //
 // One command holds at most 500 members. A longer list is split across commands in the order of ids. Each later command
-// sets its field After to the last member of the previous one.
+// sets its field After to the last member of the previous command.
 type ImportConversation struct {
 	ID          wire.ConversationID
 	Preset      Preset
@@ -27,7 +27,7 @@ type ImportConversation struct {
 	Creator     wire.UserID
 	Created     int64 // milliseconds since 1970, like all times in this command
 	Updated     int64
-	Heard       int64 // the time of its last message; 0: there was none
+	Heard       int64 // the time of the conversation's last message; 0: there was none
 	TTLMillis   int64 // for a temporary conversation: its lifetime from Created
 	Properties  []Property
 	After       wire.UserID   // continues the member list after this id; empty: this is the first command
@@ -111,7 +111,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	case c.Created <= 0:
 		return kernel.Refuse(kernel.Invalid, "it does not say when it was made")
 	}
-	// The source's clock may be ahead of ours.
+	// The source's clock might be ahead of this cluster's.
 	c.Created, c.Heard = min(c.Created, t.Stamp), min(max(c.Heard, 0), t.Stamp)
 	c.Updated = min(max(c.Updated, c.Created), t.Stamp)
 	if r := checkInfo(c.Name, c.Properties); r.Refusal != kernel.None {
@@ -203,16 +203,16 @@ func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.R
 	joining, left := c.diffMembers(t, conv)
 	members := roster{conv, t}
 	var gone []wire.UserID
-	for _, one := range left {
-		if one.added && t.member(conv.scope, one.user).User != "" {
-			gone = append(gone, one.user)
+	for _, mark := range left {
+		if mark.added && t.member(conv.scope, mark.user).User != "" {
+			gone = append(gone, mark.user)
 		}
 	}
 	if outboxFull(t, conv, append(slices.Clone(joining), gone...)) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	for _, one := range left {
-		members.deleteMarker(ImportedMember, one.user)
+	for _, mark := range left {
+		members.deleteMarker(ImportedMember, mark.user)
 	}
 	updated, newer := conv.info.Updated, c.After == "" && c.Updated > conv.info.Updated
 	if !newer && len(joining)+len(gone) == 0 {
@@ -241,7 +241,7 @@ func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, 
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)
 	}
 	limit := c.MemberLimit
-	if c.More || c.After != "" { // leave room for members who have left, because a later command may be the one that removes them
+	if c.More || c.After != "" { // a later command might remove members who have left, so the limit must cover them until then
 		limit = max(limit, min(conv.head.members+uint32(joining), maxMemberLimit))
 	}
 	conv.info.Policy.MemberLimit = max(conv.info.Policy.MemberLimit, limit)
@@ -253,8 +253,8 @@ func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, 
 	}
 }
 
-// diffMembers returns the users who have joined in the source since the last import. For the users who have left, it
-// returns their markers, the rows that record an earlier import ([importMarker]).
+// diffMembers returns the users who have joined in the source since the last import. It also returns the markers of the
+// users who have left there. A marker ([importMarker]) is the row that records an earlier import of a user.
 func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []wire.UserID, left []importMarker) {
 	members := roster{conv, t}
 	inSource := map[wire.UserID]bool{}
@@ -271,5 +271,5 @@ func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []
 	if c.Preset == PresetSystem || c.More && upto == "" { // a system conversation's members are imported from a separate list
 		return joining, nil
 	}
-	return joining, slices.DeleteFunc(members.markers(ImportedMember, c.After, upto), func(one importMarker) bool { return inSource[one.user] })
+	return joining, slices.DeleteFunc(members.markers(ImportedMember, c.After, upto), func(mark importMarker) bool { return inSource[mark.user] })
 }

@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportOrigin says where an item was imported from. An import reads the other system, the source, either through its
-// API (a fetch) or from exported files. The origin is zero for imports before format level 15.
+// ImportOrigin says where an item was imported from. The other system is called the source. An import reads the source
+// either through the source's API, which is called a fetch, or from exported files. The origin is zero for imports
+// before format level 15.
 type ImportOrigin struct {
 	App   string `json:",omitempty"` // the app in the source, if a fetch of that app included the item
 	Loose bool   `json:",omitempty"` // the item is only known from files, so its absence from a fetch proves nothing
-	Seen  int64  `json:",omitempty"` // when it existed in the source, in milliseconds since 1970
+	Seen  int64  `json:",omitempty"` // when the item existed in the source, in milliseconds since 1970
 }
 
 func (o *ImportOrigin) fields(f *fieldCodec) { f.values(&o.App, &o.Loose, &o.Seen) }
@@ -28,8 +29,8 @@ func (o ImportOrigin) With(other ImportOrigin) ImportOrigin {
 // deleted in the source.
 func (o ImportOrigin) CoveredBy(app string) bool { return !o.Loose && (o.App == "" || o.App == app) }
 
-// widenedBy reports whether [ImportOrigin.With] would change a field other than Seen. A change of that field alone is
-// not worth a write.
+// widenedBy reports whether [ImportOrigin.With] would change a field other than Seen. A change of Seen alone is not
+// worth a write.
 func (o ImportOrigin) widenedBy(other ImportOrigin) bool {
 	other.Seen = 0
 	return o.With(other) != o
@@ -44,16 +45,16 @@ type ImportVersion struct {
 func (v *ImportVersion) fields(f *fieldCodec) { f.values(&v.Updated, &v.Taken) }
 
 // ImportBase is the source's state of a conversation at the last import. It is the base of a three-way merge between
-// the source and this cluster. The importing node computes it. For sets of users, such as the members, the base is
-// stored in one marker row for each user (import_marker.go).
+// the source and this cluster. The importing node computes the base. For sets of users, such as the members, the base
+// is stored in one marker row for each user (import_marker.go).
 type ImportBase struct {
 	Origin   ImportOrigin
-	Version  ImportVersion // of Columns
+	Version  ImportVersion // the version of the source's row from which Columns were taken
 	Columns  []BaseColumn  // the name and the properties, sorted by name
 	Members  BaseSet
 	Quiet    BaseSet // the members who have muted notifications
 	Pending  bool    // the markers are not yet updated to match Members and Quiet
-	Orphaned int64   // when an import found it deleted in the source, but kept it in this cluster; 0: never
+	Orphaned int64   // when an import found the conversation deleted in the source, but kept it in this cluster; 0: never
 }
 
 func (b *ImportBase) fields(f *fieldCodec) {
@@ -66,8 +67,8 @@ func (b *ImportBase) fields(f *fieldCodec) {
 type BaseColumn struct {
 	Name      string
 	Source    uint64 // digest of the value in the source
-	Conflict  bool   `json:",omitempty"` // both the source and this cluster have changed it
-	Undecided bool   `json:",omitempty"` // only if Conflict is set: there was no base to show which side changed it
+	Conflict  bool   `json:",omitempty"` // both the source and this cluster have changed the column
+	Undecided bool   `json:",omitempty"` // only if Conflict is set: there was no base to show which side changed the column
 	Here      uint64 `json:",omitempty"` // only if Conflict or Restored is set: digest of the value that this cluster kept
 	Restored  bool   `json:",omitempty"` // an undo has replaced the source's value with the kept one; excludes Undecided; needs format level 21
 }
@@ -100,7 +101,7 @@ type importRecord struct {
 	Base     ImportBase
 	Revision uint64 // counts the commands that merged rows, to detect concurrent imports
 	Synced   int64  // Info.Updated after the last merge
-	Edited   bool   // it was edited in this cluster before the last merge
+	Edited   bool   // the conversation was edited in this cluster before the last merge
 	Trimmed  int64  // the source timestamp of the newest imported message that retention has removed
 }
 
@@ -108,8 +109,8 @@ func (r *importRecord) fields(f *fieldCodec) {
 	f.values(&r.Base, &r.Revision, &r.Synced, &r.Edited, &r.Trimmed)
 }
 
-// ImportDrift is how far a conversation's times may be ahead of the source's after imports below format level 15, in
-// milliseconds. Each imported row with the same updatedAt could add one millisecond.
+// ImportDrift is how far a conversation's times can be ahead of the source's after imports below format level 15, in
+// milliseconds. Those imports could add one millisecond each time they imported a row whose updatedAt had not changed.
 const ImportDrift = 8
 
 // importRecord returns the zero record if there is none.

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded into
-// it. It lets an import skip the lookup for most new ids. That matters because nearly all messages are imported only
-// once, and looking up a missing row reads every level of the store's LSM tree. The filter is only in memory, and never
-// changes the result of a command.
+// importedIDFilter is a Bloom filter of imported message ids. It has no false negatives for the conversations whose ids
+// were loaded into it. The filter lets an import skip the lookup for most new ids. That saving matters for two reasons.
+// Nearly all messages are imported only once, so nearly all lookups would find no row. And looking up a missing row
+// reads every level of the store's LSM tree. The filter is only in memory, and never changes the result of a command.
 type importedIDFilter struct {
 	parts      []*kernel.Filter // oldest first; each is twice as large as the previous one
 	generation uint64           // starts at 1, and increases with each reset
@@ -19,8 +19,8 @@ type importedIDFilter struct {
 const (
 	firstFilterSize = 4 << 10
 	maxFilterParts  = 10 // about 4 million ids in 8 MB
-	// maxLoadedIDs bounds the ids of one conversation that are loaded into the filter. A conversation with more ids
-	// bypasses the filter.
+	// maxLoadedIDs bounds the ids of one conversation that are loaded into the filter. A conversation that exceeds this
+	// limit bypasses the filter.
 	maxLoadedIDs = 1000
 )
 
@@ -50,8 +50,8 @@ func (f *importedIDFilter) mayHave(h uint64) bool {
 	return false
 }
 
-// indexImported writes the row that maps a message's id to its sequence number. It is needed for ids that this cluster
-// did not generate.
+// indexImported writes the row that maps a message's id to its sequence number. The row is needed for ids that this
+// cluster did not generate.
 func (c *conversation) indexImported(t *txn, m *Message) {
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(m.ID))
 	if c.idFilterGeneration == t.importedIDs.generation {
@@ -72,8 +72,8 @@ func (c *conversation) findImported(t *txn, id wire.MessageID) *Message {
 	return findMessage(t, c.scope, id)
 }
 
-// loadImportedIDs reports whether the filter has all imported ids of the conversation. It loads them once, unless there
-// are more than maxLoadedIDs.
+// loadImportedIDs reports whether the filter has all imported ids of the conversation. If the ids are not loaded yet,
+// it first loads them, unless there are more than maxLoadedIDs.
 func (c *conversation) loadImportedIDs(t *txn) bool {
 	if c.idFilterGeneration == t.importedIDs.generation || c.tooManyImportedIDs {
 		return c.idFilterGeneration == t.importedIDs.generation

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// An import copies sets of users, such as a conversation's members, managers or banned users, from another system, the
-// source. Each user is imported into a set only once, and a marker row records that they were. So later changes made in
-// this cluster survive any number of repeated imports.
+// An import copies sets of users from another system, the source. Examples are a conversation's members, its managers
+// and its banned users. When a user is imported into a set, a marker row records that fact, and later imports skip the
+// user. So a change that is made to the user in this cluster survives any number of repeated imports.
 
 // importMarker is a decoded marker row.
 type importMarker struct {
@@ -52,7 +52,7 @@ func readMarker(r kernel.Reader, user wire.UserID, value []byte) importMarker {
 }
 
 // loadMarker returns a user's marker for a set, and reports whether the marker exists. The users with markers are the
-// set's merge base: its state in the source at the last import.
+// set's merge base, which is the set as the source had it at the last import.
 func (c *conversation) loadMarker(r kernel.Reader, as ImportedAs, user wire.UserID) (importMarker, bool) {
 	value := r.Get(c.markerKey(as, user))
 	if value == nil {

@@ -7,7 +7,7 @@ import (
 )
 
 // CreateImported creates a conversation as [ImportConversation] does. It also stores the conversation's first merge
-// base ([ImportBase]), at revision 1. It is refused with Conflict if the id is taken.
+// base ([ImportBase]), at revision 1. The command is refused with Conflict if the id is taken.
 type CreateImported struct {
 	Row  ImportConversation
 	Base ImportBase
@@ -41,10 +41,10 @@ func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// MergeConversation stores the outcome of a three-way merge of a conversation's name and properties, which are called
-// its columns. The importing node has merged the values from the source system with those in this cluster. The command
-// also stores the new merge base, and advances the base's revision. It is refused with Conflict if the conversation has
-// changed since the node read it.
+// MergeConversation stores the outcome of a three-way merge of a conversation's columns, which are its name and its
+// properties. The importing node has merged the values from the source system with those in this cluster. The command
+// also stores the new merge base, and advances the base's revision. The command is refused with Conflict if the columns
+// or the revision have changed since the node read them.
 type MergeConversation struct {
 	ID         wire.ConversationID
 	IfRevision uint64 // the revision that the node read: [MergeState.Revision]
@@ -52,7 +52,7 @@ type MergeConversation struct {
 	Base       ImportBase
 
 	Updated    int64 // when the conversation last changed in the source; 0: only the base is stored
-	Heard      int64 // the time of its last message in the source
+	Heard      int64 // the time of the conversation's last message in the source
 	Name       string
 	Properties []Property
 

@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeBlock imports one user's block of a conversation from another system, the source, or lifts the block if the
-// source no longer has it. It follows the rules of [MergeUsers]. Result.Count is 1 if the block was added or lifted.
-// Result.Existed says whether the source had the block at the previous import.
+// MergeBlock imports one user's block of a conversation from another system, the source. If the source no longer has
+// the block, the command lifts the block instead. The command follows the rules of [MergeUsers]. Result.Count is 1 if
+// the block was added or lifted. Result.Existed says whether the source had the block at the previous import.
 type MergeBlock struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -92,7 +92,7 @@ func (c *MergeBlock) plan(r kernel.Reader, user kernel.Scope) (kernel.Result, *b
 		return result, &blockMarker{}
 	case marker.InSource:
 		return result, &blockMarker{InSource: true, Origin: marker.Origin.With(c.Origin)}
-	case !marked && here.Version != 0: // imports before format level 15 left no marker, so a lifted block stays lifted
+	case !marked && here.Version != 0: // an import before format level 15, which left no marker, might have added this block; if it was lifted since, it stays lifted
 	case c.Op == MergeAdopt:
 		return result, nil
 	case !here.Blocked:

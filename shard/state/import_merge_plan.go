@@ -9,7 +9,7 @@ import (
 )
 
 // usersPlan lists the changes that a [MergeUsers] makes to a set of users, such as a conversation's members. Applying
-// the command and previewing an import both use the plan, so they cannot disagree.
+// the command and previewing an import both use the plan, so the preview cannot disagree with the command.
 type usersPlan struct {
 	result  kernel.Result
 	change  []wire.UserID  // users to add to the set, or to remove from it
@@ -23,7 +23,7 @@ func (c *MergeUsers) plan(r kernel.Reader, conv *conversation) *usersPlan {
 	}
 	p.result.Data = bytes.Repeat([]byte{byte(ImportThere)}, len(c.Users))
 	switch {
-	case conv.info.Brought == 0: // it was created in this cluster, so imports leave it alone
+	case conv.info.Brought == 0: // the conversation was created in this cluster, so imports leave it alone
 	case c.Op.removes():
 		c.planRemovals(r, conv, p)
 	default:
@@ -83,9 +83,10 @@ func (c *MergeUsers) planAdditions(r kernel.Reader, conv *conversation, p *users
 	}
 }
 
-// hasNoEffect reports whether adding the user to the set would do nothing. There are two such cases. An owner is
-// imported as a manager, or muted notifications are imported for a member who has since left the conversation in this
-// cluster.
+// hasNoEffect reports whether adding the user to the set would do nothing. There are two such cases:
+//
+//   - An owner is imported as a manager.
+//   - Muted notifications are imported for a member who has since left the conversation in this cluster.
 func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.UserID) bool {
 	m, isMember := loadMember(r, conv.scope, user)
 	if c.As == ImportedQuiet && !isMember {
@@ -96,7 +97,7 @@ func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.
 }
 
 // refusal returns why a user cannot be added to the set. addedBefore is how many users the same command adds before
-// them.
+// this user.
 func (c *MergeUsers) refusal(r kernel.Reader, conv *conversation, user wire.UserID, addedBefore uint32) kernel.Refusal {
 	policy, mutes := &conv.info.Policy, conv.head.mutes+addedBefore
 	m, isMember := loadMember(r, conv.scope, user)
@@ -157,9 +158,10 @@ func (c *conversation) inSet(r kernel.Reader, as ImportedAs, user wire.UserID) b
 	}
 }
 
-// listCovers reports whether a complete list of the set, fetched from an app in the source system, must include a user
-// who is still in the set. Only then does the user's absence prove a removal. Such a list omits temporary conversations
-// and those that the source has deleted. It has members only for system conversations.
+// listCovers reports whether a user's absence from a list proves that the source system has removed the user from the
+// set. The list is a complete list of the set, fetched from an app in the source. The absence is proof only if the list
+// must include the user while they are still in the set. Such a list omits temporary conversations, and conversations
+// that the source has deleted. It includes members only for system conversations.
 func (c *conversation) listCovers(base *ImportBase, as ImportedAs, marker ImportOrigin, app string) bool {
 	preset := c.info.Policy.Preset
 	if base.Orphaned != 0 || preset == PresetTemporary || as == ImportedMember && preset != PresetSystem {

@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeOp says what an import has found about some elements of a set in the source, the system that is imported from.
-// Its numbers are durable.
+// MergeOp says what an import has found out about some elements of a set in the source. The source is the system that
+// the import reads from. The numbers of MergeOp are durable.
 type MergeOp byte
 
 // The operations.
 const (
-	MergeAdd     MergeOp = 0 // the source has them
-	MergeRemove  MergeOp = 1 // the source's row for the conversation no longer lists them
-	MergeRetract MergeOp = 2 // a complete download of the source lacks them; applies only to elements that it should have included
-	MergeAdopt   MergeOp = 3 // an earlier import had them, so they are only added to the merge base
+	MergeAdd     MergeOp = 0 // the source has the elements
+	MergeRemove  MergeOp = 1 // the source's row for the conversation no longer lists the elements
+	MergeRetract MergeOp = 2 // a complete download of the source lacks the elements; applies only to those that the download should have included
+	MergeAdopt   MergeOp = 3 // an earlier import had the elements, so they are only added to the merge base
 	mergeOpEnd   MergeOp = 4
 )
 
@@ -23,7 +23,8 @@ func (op MergeOp) removes() bool { return op == MergeRemove || op == MergeRetrac
 
 // MergeUsers merges a change from the source into one of a conversation's sets of users, such as its members. The set's
 // merge base is the users that the source had at the last import, each recorded by an [importMarker]. The command adds
-// only users who are not in the base, and removes only users who are. So changes made in this cluster are kept.
+// only users who are not in the base, and removes only users who are in the base. So it applies only what has changed
+// in the source, and changes made in this cluster are kept.
 //
 // Result.Data has one outcome byte, an [Import], for each user. The users in Result.Users were refused and stay out of
 // the base.
@@ -120,8 +121,9 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 	})
 }
 
-// withoutEdit calls the function change, and keeps later imports from mistaking its effects for an edit made in this
-// cluster. The log entries that it appends get a new time, which is at least stamp, but Info.Updated keeps its value.
+// withoutEdit calls the function change, and keeps later imports from mistaking that function's effects for an edit
+// made in this cluster. Imports detect an edit by Info.Updated, so that field keeps its value. The log entries that the
+// function appends still get a new time, which is at least stamp.
 func (c roster) withoutEdit(stamp int64, change func()) {
 	info := &c.info
 	updated := info.Updated

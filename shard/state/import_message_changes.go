@@ -7,10 +7,10 @@ import (
 )
 
 // replacedRow records that an imported message was changed in this cluster, by [ReplaceMessage] or by an undo. Those
-// changes leave no trace in the message, so without this row the next import would restore the old content. It is
-// stored in [tableReplaced].
+// changes do not mark the message as edited, so without this row the next import would restore the source's content.
+// The row is stored in [tableReplaced].
 type replacedRow struct {
-	At     int64    // milliseconds since 1970; 0: it was not replaced
+	At     int64    // when the message was replaced, in milliseconds since 1970; 0: it was not replaced
 	Undone []uint64 // digests of the contents that [UndoImport] has reverted
 }
 
@@ -37,8 +37,9 @@ func (c *conversation) recordReplaced(t *txn, m *Message) {
 	}
 }
 
-// recordTrimmed records the newest imported message that retention removes. Retention also deletes the messages' ids,
-// so without this record an import would add them again.
+// recordTrimmed records the source's timestamp of the newest imported message that retention removes. Retention also
+// deletes the messages' ids, so an import can no longer recognize the messages by id. Without this record, the import
+// would add the messages again.
 func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 	var newest int64
 	for _, m := range trimmed {

@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportMessages imports messages from another system, the source, with their original ids and times. Only the app may
-// propose it. The messages are appended after the existing ones, and do not count as unread. A message that already
-// exists is not added again. But if it was edited or recalled in the source, and has no later change in this cluster,
-// it gets the source's content.
+// ImportMessages imports messages, with their original ids and times, from another system, the source. Only the app may
+// propose the command. The messages are appended after the existing ones, and do not count as unread. A message that
+// already exists is not added again. But if that message was edited or recalled in the source, and has no later change
+// in this cluster, it gets the source's content.
 //
 // Result.Data has one byte for each message: its outcome, an [Import].
 type ImportMessages struct {
@@ -49,8 +49,8 @@ type Import byte
 // The outcomes.
 const (
 	ImportAdded   Import = 1
-	ImportThere   Import = 2 // it already existed, and is unchanged
-	ImportChanged Import = 3 // it already existed, and the source has other content
+	ImportThere   Import = 2 // the message already existed, and is unchanged
+	ImportChanged Import = 3 // the message already existed, and the source has different content
 )
 
 // MaxImported bounds the messages in one command.
@@ -176,7 +176,7 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 	case m.Timestamp <= 0:
 		return kernel.Refuse(kernel.Invalid, "a message does not say when it was sent")
 	}
-	// The source's clock may be ahead of ours.
+	// The source's clock might be ahead of this cluster's.
 	m.Timestamp, m.Edited = min(m.Timestamp, now), min(max(m.Edited, 0), now)
 	return checkContent(m.Body, m.ContentType, m.Mentions)
 }

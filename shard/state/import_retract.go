@@ -6,19 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RetractConversation deletes an imported conversation that the source system has deleted. Unlike after
-// [DestroyConversation], [UndoImport] can bring the conversation back. The deletion is called a retraction, and its
-// undo a revival.
+// RetractConversation deletes an imported conversation that the source system has deleted. Unlike
+// [DestroyConversation], this deletion can be undone, with [UndoImport]. The deletion is called a retraction, and
+// undoing it is called a revival.
 //
-// The conversation is marked as gone and its members are notified, as in any deletion. But its rows stay in place for
-// [undoMillis], so neither the deletion nor the undo has to copy the history. Meanwhile erasure and retention still
-// change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins and drafts are lost
-// for good.
+// The conversation is marked as gone and its members are notified, as in any deletion. But the conversation's rows stay
+// in place for [undoMillis], so neither the deletion nor the undo has to copy the history. During that time, erasure
+// and retention still change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins
+// and drafts are lost for good.
 type RetractConversation struct {
 	ID     wire.ConversationID
 	If     Known // the precondition
 	Import int64 // the id of the running import
-	Proven int64 // when the import found it deleted in the source, in milliseconds since 1970
+	Proven int64 // when the import found the conversation deleted in the source, in milliseconds since 1970
 }
 
 func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
@@ -30,7 +30,7 @@ func (c *RetractConversation) fields(f *fieldCodec) {
 	f.values(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
 }
 
-// deletionUndo marks a retracted conversation. After a revival it stays until all members are notified.
+// deletionUndo marks a retracted conversation. After a revival, the mark stays until all members are notified.
 type deletionUndo struct {
 	Proven  int64       // see [RetractConversation.Proven]
 	Offset  wire.Offset // of the [EntryDestroyed]
@@ -64,7 +64,7 @@ func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: conv.info.Patched}
 }
 
-// isRetracted reports whether the conversation is gone but can be revived. For a live one it reads nothing.
+// isRetracted reports whether the conversation is gone but can be revived. For a live conversation it reads no rows.
 func (c *conversation) isRetracted(r kernel.Reader) bool {
 	if c == nil || c.head.flags&headGone == 0 {
 		return false
@@ -111,13 +111,13 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	}
 	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
 	t.invalidate(c.scope.App, c.id(), 0)
-	if c.head.flags&headListed != 0 { // its chat list timer may have fired while it was retracted
+	if c.head.flags&headListed != 0 { // the conversation's chat list timer might have fired during the retraction
 		listUpdater(c).begin(dueImmediately)
 	}
 	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
 	row.Deletion.Revived, row.Deletion.Next = true, ""
 	c.notifyNextMembers(row)
-	// Clients may still have copies of messages that were trimmed or erased meanwhile.
+	// Clients might still have copies of messages that were trimmed or erased while the conversation was retracted.
 	if c.head.floorSeq > 0 {
 		c.logTrimmed(t)
 	}
@@ -127,7 +127,8 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	offerMembers(t, c.conversation)
 }
 
-// notifyNextMembers notifies the next batch of members of a retraction or revival, and sets a timer if there are more.
+// notifyNextMembers reports a retraction or revival to the next batch of members, and sets a timer if more members
+// remain.
 func (c roster) notifyNextMembers(row *undoRow) {
 	t, key := c.t, undoKey(c.scope, UndoDeletion)
 	users, next := c.membersFrom(row.Deletion.Next)
@@ -147,8 +148,9 @@ func (c roster) notifyNextMembers(row *undoRow) {
 	t.writeUndo(key, row)
 }
 
-// rejoin gives the users' memberships a new offset after a revival. A user's slot orders membership changes by offset,
-// and would otherwise ignore them as older than the deletion. Nothing else about the memberships changes.
+// rejoin gives the users' memberships a new offset after a revival. A user's slot orders membership changes by offset.
+// With the old offset, the slot would ignore a restored membership as older than the deletion. Nothing else about the
+// memberships changes.
 func (c roster) rejoin(users []wire.UserID) {
 	if len(users) == 0 {
 		return
@@ -185,9 +187,9 @@ func sweepNotifyMembers(t *txn, key []byte) kernel.Refusal {
 	}
 	c := roster{t.conversation(s), t}
 	switch r := c.liveOrRetracted(t, t.Stamp); {
-	case r == kernel.Gone: // it was destroyed after its revival
+	case r == kernel.Gone: // the conversation was destroyed after its revival
 		return kernel.None
-	case r != kernel.None: // during a restore, the conversation may not exist yet
+	case r != kernel.None: // during a restore, the conversation might not exist yet
 		return r
 	}
 	if users, _ := c.membersFrom(row.Deletion.Next); outboxFull(t, c.conversation, users) {

@@ -11,9 +11,9 @@ import (
 // UndoImport restores items of one kind that an import has deleted or overwritten in a conversation. The import saved
 // each item in an [undoRow]. Result.Data has an [UndoOutcome] for each key.
 //
-// An item that cannot be restored keeps its undo row, because undoing a later import may make it restorable. The node
-// restores a conversation's name and properties ([UndoColumns]) with a separate merge, so for that kind the command
-// only deletes the undo row.
+// An item that cannot be restored keeps its undo row, because undoing a later import might make the item restorable.
+// The node restores a conversation's name and properties ([UndoColumns]) with a separate merge, so for that kind the
+// command only deletes the undo row.
 type UndoImport struct {
 	Conversation wire.ConversationID
 	Import       int64 // the id of the import to undo
@@ -32,9 +32,9 @@ type UndoOutcome byte
 // The outcomes. Only UndoRestored changes anything.
 const (
 	UndoRestored  UndoOutcome = 1
-	UndoNotNeeded UndoOutcome = 2 // it is already restored, or has no undo row
-	UndoChanged   UndoOutcome = 3 // it has changed since the import
-	UndoGone      UndoOutcome = 4 // its conversation is deleted
+	UndoNotNeeded UndoOutcome = 2 // the item is already restored, or has no undo row
+	UndoChanged   UndoOutcome = 3 // the item has changed since the import
+	UndoGone      UndoOutcome = 4 // the item's conversation is deleted
 	UndoFull      UndoOutcome = 5 // the list of muted, banned or blocked entries is full
 )
 
@@ -74,8 +74,8 @@ func (i *undoItem) seq() wire.Seq {
 	return wire.Seq(binary.BigEndian.Uint64(i.rest))
 }
 
-// outcome returns what restoring the item would result in. restoredBefore is how many items the same command restores
-// before it. Applying the command and previewing an undo both use this method.
+// outcome returns the outcome that restoring the item would have. restoredBefore is how many items the same command
+// restores before this item. Applying the command and previewing an undo both use this method.
 func (i *undoItem) outcome(r kernel.Reader, c *conversation, restoredBefore int) UndoOutcome {
 	switch {
 	case i.kind == UndoDeletion && !c.isRetracted(r):

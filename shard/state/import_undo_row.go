@@ -11,8 +11,8 @@ import (
 const undoMillis = 14 * dayMillis
 
 // UndoKind identifies what an import has deleted or overwritten. A value from 1 to 15 means that a user was removed
-// from a set, such as the members, and equals that set's [ImportedAs]. The numbers are durable, and an undo handles the
-// kinds in numerical order.
+// from a set, such as the members. Such a value equals that set's [ImportedAs]. The numbers are durable, and an undo
+// handles the kinds in numerical order.
 type UndoKind byte
 
 // The kinds other than sets. Each comment shows the rest of the row's key in [tableUndo], and what was lost. For a set,
@@ -29,12 +29,12 @@ func (k UndoKind) isSet() bool { return k > UndoDeletion && k < UndoColumns }
 // undoRow is a row of [tableUndo]: what an import has deleted or overwritten in a conversation.
 //
 // The command that makes the change also writes the row, so the two are atomic. The row is stored with its
-// conversation, so splits, backups, erasure and retention treat it like the original data. Only commands that name an
-// import write such rows, which needs format level 21. Code that reads these rows needs no level check, because it
-// writes nothing if there are none.
+// conversation, so splits, backups, erasure and retention treat the row like the original data. Only commands that
+// carry an import's id write such rows, and those commands need format level 21. So below that level no such rows
+// exist. Code that reads these rows therefore needs no level check, because it writes nothing if there are none.
 type undoRow struct {
 	Import int64 // the import's id
-	Until  int64 // when a timer deletes it, in milliseconds since 1970
+	Until  int64 // when a timer deletes the row, in milliseconds since 1970
 
 	// The kind in the key says which of these is set.
 	Deletion deletionUndo
@@ -56,7 +56,7 @@ func undoKey(s kernel.Scope, kind UndoKind, numbers ...uint64) []byte {
 	return key
 }
 
-// writeUndo writes a row, and starts its timer if it is new.
+// writeUndo writes a row. If the row is new, it also starts the row's timer.
 func (t *txn) writeUndo(key []byte, row *undoRow) {
 	if row.Until == 0 {
 		row.Until = t.Stamp + undoMillis
@@ -70,8 +70,8 @@ func (t *txn) deleteUndo(key []byte, row *undoRow) {
 	t.Delete(key)
 }
 
-// sweepUndo handles the timer that ends the undo period, which makes an import's change final. A refusal keeps the
-// timer.
+// sweepUndo handles the timer that ends the undo period, after which an import's change is final. If the function
+// returns a refusal, the timer is kept.
 func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
 	var row undoRow
 	s, rest, err := kernel.SplitKey(w.Row)
@@ -81,7 +81,7 @@ func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
 		return kernel.Conflict
 	case UndoKind(rest[0]) != UndoDeletion:
 		t.Delete(w.Row)
-	case t.conversation(s) == nil: // during a restore, the conversation may not exist yet
+	case t.conversation(s) == nil: // during a restore, the conversation might not exist yet
 		return kernel.NotFound
 	case t.conversation(s).isRetracted(t):
 		return t.conversation(s).purge(t)
@@ -98,7 +98,7 @@ func usersInUndo(_ *RowOwner, value []byte) userFields {
 	if decodeRow(value, &row) != nil {
 		return userFields{}
 	}
-	// An erasure may replace Deletion.Next, the next member to notify, with [Erased]. That id sorts before all others,
-	// so the notifications then start again from the first member.
+	// An erasure might replace Deletion.Next, the next member to notify, with [Erased]. That id sorts before all
+	// others, so the notifications then start again from the first member.
 	return userFields{append(pointersTo(row.Message.Mentions), &row.Deletion.Next), func() []byte { return encodeRow(&row) }}
 }

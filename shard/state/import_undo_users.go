@@ -12,7 +12,7 @@ import (
 // userUndo is a user's state before an import last removed them from a set, such as a conversation's members or
 // managers. It is kept in an [undoRow], so that the import can be undone.
 type userUndo struct {
-	Member, Cursor []byte  // their rows, if they had them
+	Member, Cursor []byte  // the user's member row and cursor row, if those existed
 	Hidden         seqList // the messages that a removed member had deleted for themselves
 	Changed        bool    // the user has since been added to the set or removed from it again
 }
@@ -41,9 +41,9 @@ func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
 	}
 }
 
-// invalidateUndo records that a user's place in a set has changed since an import removed them, so that an undo does
-// not revert that change. The set alone cannot reveal such a change: a user who has rejoined and left again looks the
-// same as one whom only the import removed.
+// invalidateUndo records that a user was added to a set or removed from it after an import had removed them. An undo
+// then does not revert that later change. The set alone cannot reveal such a change: a user who has rejoined and left
+// again looks the same as a user who was removed only by the import.
 func (c roster) invalidateUndo(as ImportedAs, user wire.UserID) {
 	if c.info.Brought == 0 {
 		return
@@ -70,7 +70,7 @@ func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, restoredBefore 
 		return UndoNotNeeded
 	case i.User.Changed, as == ImportedBlocked && (isMember || c.banned(r, user)):
 		return UndoChanged
-	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // the user's membership is a different one now
+	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // the user has left or rejoined since the import
 		return UndoChanged
 	case as == ImportedMuted && c.info.Policy.Members && !isMember: // the mute applies when they rejoin
 		return UndoRestored
@@ -92,8 +92,8 @@ func usersOfUndo(items []*undoItem) (users []wire.UserID) {
 	return users
 }
 
-// restoreUsers adds users to a set again. It deletes their import markers ([importMarker]), so that they count as added
-// in this cluster, and the next import does not remove them again.
+// restoreUsers adds users to a set again. It deletes their import markers ([importMarker]). The users then count as
+// added in this cluster, so the next import does not remove them again.
 func (c roster) restoreUsers(as ImportedAs, items []*undoItem) {
 	(&MergeUsers{As: as}).add(c, usersOfUndo(items))
 	for _, item := range items {
@@ -114,7 +114,7 @@ func (c roster) restoreMember(m *member, item *undoItem) {
 		c.t.Put(appendSeq(hiddenPrefix(c.scope, m.User), seq), marker())
 	}
 	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
-	c.replaceMuting(m.User, Muting{}, m.more().Muting) // the timer that ends their notification mute may have fired meanwhile
+	c.replaceMuting(m.User, Muting{}, m.more().Muting) // the timer that ends the member's notification mute might have fired after their removal
 	c.t.writeMember(c.scope, m)
 	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerExcept(m.User) {
 		was.Role = RoleManager

@@ -22,7 +22,7 @@ type ColumnUndo struct {
 func (c *ColumnUndo) fields(f *fieldCodec) { f.values(&c.Name, &c.Before, &c.Was, &c.Became) }
 
 // saveColumnUndo adds overwritten columns to an import's undo row. If the import overwrites a column twice with no
-// other change in between, the original value is kept.
+// other change in between, the undo row keeps the value from before the first overwrite.
 func (c *conversation) saveColumnUndo(t *txn, importID int64, columns []ColumnUndo) {
 	key, row := undoKey(c.scope, UndoColumns, uint64(importID)), undoRow{Import: importID}
 	loadRow(t, key, &row)
@@ -97,8 +97,9 @@ func (u *messageUndo) outcome(m *Message) UndoOutcome {
 	}
 }
 
-// maxUndoneContents bounds a message's list of undone contents. Later imports ignore a content in that list, so that
-// they do not repeat the change. When the list is full, the oldest digest is dropped.
+// maxUndoneContents bounds a message's list of undone contents. The list has a digest of each imported content that an
+// undo has reverted. Later imports ignore a content in that list, so that they do not repeat the reverted change. When
+// the list is full, the oldest digest is dropped.
 const maxUndoneContents = 64
 
 func (c roster) restoreMessage(item *undoItem) {

@@ -9,15 +9,15 @@ import (
 )
 
 // ImportUsers imports a set of users, such as the members or the managers, from another system (the source) into an
-// imported conversation. Only the app may propose it. Each user is imported only once, which an [importMarker] records.
-// So later changes made in this cluster are kept. Refused users are listed in Result.Users, and the next import tries
-// them again.
+// imported conversation. Only the app may propose the command. An [importMarker] records each imported user, and later
+// imports skip that user. So later changes made in this cluster are kept. Refused users are listed in Result.Users, and
+// the next import tries them again.
 type ImportUsers struct {
 	Conversation wire.ConversationID
 	As           ImportedAs    // which set
 	Users        []wire.UserID // at most 500
-	// The field Since is empty, or has one number for each user. For [ImportedMember] it is when they joined, in
-	// milliseconds since 1970. For [ImportedUnread] it is their number of unread messages.
+	// The field Since is empty, or has one number for each user. For [ImportedMember], the number is the time when the
+	// user joined, in milliseconds since 1970. For [ImportedUnread], it is the user's count of unread messages.
 	Since []int64
 }
 
@@ -103,8 +103,8 @@ func (c *ImportUsers) check(conv *conversation, h *kernel.Header) kernel.Result 
 	}
 }
 
-// alreadyImported reports whether a user can be skipped, because they were imported before or are already in the set.
-// In the second case it writes their marker.
+// alreadyImported reports whether a user can be skipped, because they were imported before or already have the mute or
+// ban that is being imported. In the second case it writes their marker.
 func (c *ImportUsers) alreadyImported(members roster, u wire.UserID) bool {
 	if members.hasMarker(c.As, u) {
 		return true
@@ -164,7 +164,7 @@ func (c *ImportUsers) addToSet(members roster, users []wire.UserID) (refused []k
 }
 
 // importUnread sets the members' unread counts, because imported messages do not count as unread by themselves. A
-// member sees the count on their next sign-in, and it is cleared when they read the last message.
+// member sees the count on their next sign-in. The count is cleared when they read the last message.
 func (c *ImportUsers) importUnread(members roster, users []wire.UserID) (refused []kernel.UserResult) {
 	t, last, counts := members.t, members.head.seq, map[wire.UserID]int64{}
 	for i, u := range c.Users {
@@ -203,7 +203,7 @@ func (c *ImportUsers) applyToUser(members roster, u wire.UserID) kernel.Refusal 
 	return kernel.None
 }
 
-// backdateMembers sets the join times of the members who were just added to their times in the source.
+// backdateMembers gives the members who were just added the join times that they had in the source.
 func (c *ImportUsers) backdateMembers(members roster) {
 	for i, at := range c.Since {
 		m := members.t.member(members.scope, c.Users[i])

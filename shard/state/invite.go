@@ -6,11 +6,11 @@ import (
 )
 
 // Invite is an invite link, or an invitation for one user. Both let a user join regardless of the join policy, using
-// the permissions of the invite's creator. Those permissions are checked at the time of use. So when a member is
-// removed or demoted, their invites stop working, and they cannot use their own link to return.
+// the permissions of the invite's creator. Those permissions are checked when the invite is used. So when a member is
+// removed or demoted, their invites stop working, and a removed member cannot use their own link to return.
 //
-// The conversation's row is authoritative. An invitee's own slot has a row with only the times, which is used to list
-// their invitations.
+// The row that is stored with the conversation is authoritative. An invitee's own slot has a second row, which holds
+// only the creation and expiry times. That second row is used to list the invitee's invitations.
 type Invite struct {
 	ID      string      // stored in the key: the link's secret, or the invitee's id
 	By      wire.UserID // the creator; empty: the app
@@ -56,7 +56,8 @@ func (key inviteKey) store(t *txn, i *Invite) {
 	}
 }
 
-// remove deletes the row and its timer, and reports whether the row existed. If it did not, remove writes nothing.
+// remove deletes the row and its timer, and reports whether the row existed. If there was no row, remove writes
+// nothing.
 func (key inviteKey) remove(t *txn) bool {
 	var old Invite
 	if !loadRow(t, key, &old) {
@@ -87,9 +88,9 @@ func repairInvite(t *txn, w kernel.Timer) int64 {
 	return i.Expires
 }
 
-// admits reports whether the links and invitations created by a user, or by the app, are valid. The creator normally
-// needs the permission to invite. If anyone can join or request to join, the permission to approve requests is enough,
-// because an approver could admit the same users anyway.
+// admits reports whether the links and invitations that the user by has created are valid. An empty id stands for the
+// app, whose invites are always valid. A user normally needs the permission to invite. If anyone can join or request to
+// join, the permission to approve requests is enough, because an approver could admit the same users anyway.
 func (c *conversation) admits(r kernel.Reader, by wire.UserID) bool {
 	if by == "" {
 		return true

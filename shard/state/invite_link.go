@@ -8,17 +8,17 @@ import (
 
 const maxLinkMillis = 366 * dayMillis
 
-// ErrNoLink is the refusal for an unusable link. It gives no reason, so that an old link reveals nothing about its
-// conversation.
+// ErrNoLink is the refusal for an unusable link. It does not say why the link is unusable, so that an old link reveals
+// nothing about its conversation.
 var ErrNoLink = &kernel.RefusedError{Refusal: kernel.NotFound, Text: "the invite link is unknown, expired, revoked or used up: ask for a new one"}
 
 // CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. The node
-// generates a new secret for each attempt of a request, but only the first is stored. So after a retry, the caller must
-// take the secret from the result.
+// generates a new secret for each attempt of a request, but only the first secret is stored. So after a retry, the
+// caller must take the secret from the result.
 type CreateInviteLink struct {
 	Conversation wire.ConversationID
 	Secret       string
-	Millis       int64  // its lifetime; 0: until it is revoked
+	Millis       int64  // the link's lifetime; 0: until it is revoked
 	MaxUses      uint32 // 0: no limit
 }
 
@@ -87,8 +87,8 @@ func (c *RevokeInviteLink) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 }
 
-// JoinByLink makes the actor a member. If they already are one (Result.Existed), it does not count as a use of the
-// link.
+// JoinByLink makes the actor a member. If the actor already is a member, the command sets Result.Existed, and does not
+// count as a use of the link.
 type JoinByLink struct{ LinkRef }
 
 func (*JoinByLink) Kind() kernel.Kind { return kindJoinByLink }
@@ -117,7 +117,7 @@ func (c *JoinByLink) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// openLink returns a link that a user may use. The conversation may be nil.
+// openLink returns the link with this secret, if the user is allowed to use it. c can be nil.
 func (c *conversation) openLink(r kernel.Reader, secret string, user wire.UserID) (*Invite, *kernel.RefusedError) {
 	if c.live(r.Now()) != kernel.None {
 		return nil, ErrNoLink

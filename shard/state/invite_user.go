@@ -18,8 +18,8 @@ type InviteUsers struct {
 	Text         string
 	Millis       int64 // the lifetime
 
-	// Blockers are the users who have blocked the actor. They appear to be invited, so that the block stays private.
-	// But they are not notified, and any invitation that they have from another member is kept.
+	// Blockers are the users who have blocked the actor. To the actor they appear to be invited, so that the block
+	// stays private. But they are not notified, and any invitation that they have from another member is kept.
 	Blockers []wire.UserID
 }
 
@@ -79,8 +79,8 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	}
 }
 
-// invite stores an invitation. It keeps a pending invitation instead if that one has the same inviter, or if the user
-// blocks the new inviter.
+// invite stores a new invitation. If the user already has a pending invitation, that one is kept instead in two cases:
+// it is from the same inviter, or the user blocks the new inviter.
 func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
 	row := inviteKeyOf(c.scope, tableInvitation, user)
 	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocksInviter) {
@@ -89,11 +89,12 @@ func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
 		row.store(c.t, i)
 	}
 	if !blocksInviter {
-		c.notifyInvitee(user, i) // even for a kept invitation, because an earlier block may have suppressed its notification
+		c.notifyInvitee(user, i) // even for a kept invitation, because an earlier block might have suppressed its notification
 	}
 }
 
-// invitable refuses a user who could not be added. The member limit is checked only when they accept.
+// invitable refuses a user who cannot be added to the conversation. The member limit is not checked until the user
+// accepts the invitation.
 func (c roster) invitable(user wire.UserID) kernel.Refusal {
 	if _, skipped := c.addable([]wire.UserID{user}); len(skipped) > 0 && skipped[0].Refusal != kernel.Limit {
 		return skipped[0].Refusal
@@ -175,8 +176,8 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return result
 }
 
-// endInvitation deletes a user's invitation, if they have one. It is also called when they join in any way, or are
-// banned.
+// endInvitation deletes a user's invitation, if they have one. It runs when the invitation is revoked, when the user
+// joins in any way, and when the user is banned.
 func (c roster) endInvitation(user wire.UserID) {
 	if inviteKeyOf(c.scope, tableInvitation, user).remove(c.t) {
 		c.notifyInvitee(user, nil)
@@ -193,7 +194,8 @@ func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 	enqueueNote(c.t, c.scope, outboxInvitation, n, user)
 }
 
-// applyInvitation applies an outbox row in the invitee's slot, which stores or removes their copy of an invitation.
+// applyInvitation applies an outbox row in the invitee's slot. It stores or removes the invitee's copy of an
+// invitation.
 func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 	var times Invite
 	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {

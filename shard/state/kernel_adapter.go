@@ -13,7 +13,7 @@ import (
 
 // subjects implements [kernel.Subjects], the interface through which package kernel calls the chat logic. It dispatches
 // commands, timers and outbox rows to the code for conversations, users and documents. Only the apply goroutine uses
-// it.
+// this struct.
 type subjects struct {
 	txn
 	documents *document.Subject
@@ -44,14 +44,14 @@ type txn struct {
 	noPeopleEvents map[wire.AppID]bool // apps known to have enabled no webhook events about users (package peopleevent)
 
 	appMessageCache  *runCache // cache for queries of an app's messages in time order
-	appMessagesStale bool      // older messages were added or removed, so that cache must be cleared
+	appMessagesStale bool      // messages in past time ranges were added or removed, so appMessageCache must be cleared
 
 	report *report      // collects the current entry's changes for [Options.Applied]; nil without that hook
 	sent   *sentMessage // the message that is being sent
 }
 
-// rowCache hides a [kernel.Cache] behind an interface, so that packages that import this one do not compile its generic
-// methods again.
+// rowCache hides a [kernel.Cache] behind an interface, so that packages that import package state do not compile the
+// cache's generic methods again.
 type rowCache[V any] interface {
 	Get(key []byte) *V
 	Put(key []byte, v *V)
@@ -269,6 +269,6 @@ func (s *subjects) Forget() {
 	s.members.Clear()
 	s.importedIDs.reset()
 	clear(s.noPeopleEvents)
-	s.appMessageCache.clear() // the rows may now come from another replica, with messages that the cache lacks
+	s.appMessageCache.clear() // the rows might now come from another replica, with messages that the cache lacks
 	s.report, s.sent, s.done = nil, nil, nil
 }

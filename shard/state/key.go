@@ -6,7 +6,7 @@ import (
 )
 
 // The table bytes of conversations and users. Package kernel defines the key layout and has its own tables. A table
-// byte is never reused, and each needs a row in [rowTable].
+// byte is never reused. Each table byte needs an entry in [rowTable].
 //
 // A key begins with the slot, the table byte, the app and the root, which is the id of the conversation or user. The
 // comment on each constant shows the rest of the key, and then what the row holds. "-" means that the key ends with the

@@ -13,20 +13,20 @@ import (
 // EntryKind is the type of a log entry. Its numbers are stored on disk.
 type EntryKind uint8
 
-// The entry kinds. Those from EntryJoined on belong to user logs, the others to conversation logs. Capitalized words in
-// the comments, such as Users, Until and Expired, are fields of [Entry]. "Expired: X" means that this field is set if X
-// is the case.
+// The entry kinds. The kinds from EntryJoined on belong to user logs, and the others belong to conversation logs.
+// Capitalized words in the comments, such as Users, Until and Expired, are fields of [Entry]. "Expired: X" means that
+// the field Expired is set if X is the case.
 const (
 	entryNone            EntryKind = iota
 	EntryMessage                        // Message was sent; stored as a message row, not as an entry row
-	EntryEdited                         // Message was edited; it holds the current content
+	EntryEdited                         // Message was edited; the field holds the current content
 	EntryRecalled                       // Message was recalled
 	EntryMembersAdded                   // Users joined or were added
 	EntryMembersRemoved                 // Users left or were removed
 	EntryRoleChanged                    // Users[0] has Role now
 	EntryCreated                        // the conversation was created
-	EntryUpdated                        // its properties changed; the reader must fetch them
-	EntryDestroyed                      // it was destroyed; Expired: its time to live ended
+	EntryUpdated                        // the conversation's properties changed; the reader must fetch them
+	EntryDestroyed                      // the conversation was destroyed; Expired: its time to live ended
 	EntryMuted                          // Users (empty: everyone) are muted; Until is the end time, or 0 for none
 	EntryUnmuted                        // Users (empty: everyone) are unmuted
 	EntryBanned                         // Users are banned; the next entry removes any who were members
@@ -43,9 +43,9 @@ const (
 	EntryThread                         // the [ThreadSummary] of Message has changed
 	EntryThreadCursor                   // private to Users[0]: they moved their cursor in the thread of Message (a root or a reply), see [Entry.ThreadCursor]
 	EntryTopic                          // a topic of this community has changed, see [Entry.Topic]
-	EntryAttributes                     // attributes were set or removed, see [DecodeExtensions]; if it lists none, the reader must fetch them
+	EntryAttributes                     // attributes were set or removed, see [DecodeExtensions]; if the entry lists none, the reader must fetch the attributes
 	EntryCounters                       // the current values of all counters, see [DecodeCounters]
-	EntryVoted                          // Actor has voted on Message, see [Entry.Choices]. In an anonymous poll it has neither actor nor choices
+	EntryVoted                          // Actor has voted on Message, see [Entry.Choices]. In an anonymous poll the entry has neither actor nor choices
 	EntryOwnVote                        // private to Users[0], hidden even from the app: their vote in an anonymous poll
 	EntryPollClosed                     // the poll of Message is closed
 	EntryDisappeared                    // the lifetime of Message has ended
@@ -78,7 +78,7 @@ func (k EntryKind) IsPrivate() bool {
 }
 
 // IsNotice reports whether entries of this kind announce a change of membership or a ban. Without [Policy.Notices],
-// they are visible only to the affected users and the actor.
+// such entries are visible only to the affected users and the actor.
 func (k EntryKind) IsNotice() bool {
 	switch k {
 	case EntryMembersAdded, EntryMembersRemoved, EntryBanned, EntryUnbanned:
@@ -94,7 +94,7 @@ type Entry struct {
 	Seq     wire.Seq // conversation log: the last sequence number as of this entry
 	Kind    EntryKind
 	Stamp   int64       // milliseconds since 1970
-	Actor   wire.UserID // the user who caused it; empty: the app or the cluster
+	Actor   wire.UserID // the user who caused the entry; empty: the app or the cluster
 	Message *Message
 	Target  wire.Seq // of an edit or a recall: the message's sequence
 	Users   []wire.UserID
@@ -228,7 +228,8 @@ func (k LogKey) scope() kernel.Scope {
 }
 
 // appendEntry writes an entry's row and adds the entry to the report for [Options.Applied]. The caller must have
-// assigned it the log's next offset. A message has its own row, so its entry is only reported.
+// assigned the log's next offset to the entry. A message is stored in a row of its own, so a message's entry is
+// reported but not written.
 func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 	if e.Kind != EntryMessage {
 		table := tableEntry

@@ -10,8 +10,8 @@ import (
 // EncodeLogEntry appends the encoding in which nodes send log entries to each other. The conversation id, which is
 // empty for a user log, is currently unused.
 //
-// There are three forms. The first is for an entry without a message, and the second for an entry with one. The third
-// is for an entry of a [ChangeFeed] that carries a chat list change, or a user's name and avatar.
+// There are three forms. The first is for an entry without a message, and the second for an entry with a message. The
+// third is for a [ChangeFeed] entry that carries either a chat list change or a user's name and avatar.
 //
 //	| offset | length, entry's row | 0 |
 //	| offset | length, entry's row | 1 | sequence number | message's row |

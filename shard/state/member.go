@@ -53,7 +53,7 @@ func (m *Member) mutedForEver() bool { return m.Muted && m.MutedUntil == 0 }
 type member struct {
 	Member
 	exceptions exceptions // the member's correction to the conversation's unread count: see unread_exception.go
-	source     *Member    // set in a topic (a sub-conversation of a community): the community's member that this was derived from
+	source     *Member    // in a topic (a sub-conversation of a community): the community's member from which this member was derived
 }
 
 const (
@@ -70,7 +70,7 @@ const (
 //	| version (1 byte) | role (1 byte) | flags (1 byte) | nickname | joined | joined offset | joined seq | muted until |
 //
 // Version 1 has only the muted flag, version 2 adds the quiet flag, and version 3 ends with a [MemberMore]. The oldest
-// version that fits is written.
+// version that can represent the member is written.
 func appendMember(b []byte, m *Member) []byte {
 	version, flags := byte(1), byte(0)
 	if m.Muted {
@@ -118,8 +118,8 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 	return m, nil
 }
 
-// loadMember reads a member. It returns false if the user is not a member. A topic has no member rows, so its member is
-// derived from the row in its community.
+// loadMember reads a member. It returns false if the user is not a member. A topic has no member rows, so a topic's
+// member is derived from the user's member row in the topic's community.
 func loadMember(r kernel.Reader, s kernel.Scope, user wire.UserID) (Member, bool) {
 	var k keyBuffer
 	stored := memberScope(s)
@@ -179,8 +179,8 @@ func checkMembers(c *conversation, now int64, users []wire.UserID) kernel.Result
 	return kernel.Result{}
 }
 
-// checkUsers refuses a command if its conversation does not exist or is gone, or if its list of users is empty, too
-// long, or has an empty id.
+// checkUsers refuses a command if its conversation does not exist or is gone. It also refuses the command if the list
+// of users is empty, is too long, or has an empty id.
 func checkUsers(c *conversation, now int64, users []wire.UserID) kernel.Result {
 	switch r := c.live(now); {
 	case r != kernel.None:

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AddMembers adds users to a conversation. A user who adds only themselves joins it. Refused users are listed in
-// Result.Users, and the others are added.
+// AddMembers adds users to a conversation. If a user adds only themselves, the command counts as joining. Refused users
+// are listed in Result.Users, and the others are added.
 //
 // Two more rules apply in a conversation with LeanCloud's permission model (any [Rules] other than [RulesPreset]). A
 // returning creator becomes the owner again, unless there is another owner. And the whole command is refused if it
@@ -95,8 +95,9 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 	return refusePair(c)
 }
 
-// memberLimit returns how many members the conversation may have. From format level 13 a system conversation (one that
-// users subscribe to, and in which only the app sends) has no limit, unless its policy was changed.
+// memberLimit returns how many members the conversation is allowed to have. From format level 13 a system conversation
+// has no limit, unless its policy was changed. A system conversation is one that users subscribe to, and in which only
+// the app sends.
 func (c roster) memberLimit() int {
 	p := &c.info.Policy
 	if p.unlimited() && c.t.AtLevel(13) {
@@ -134,8 +135,8 @@ func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []ker
 }
 
 // add makes users members. It appends one log entry for all of them, stamped with Info.Updated, and returns the entry's
-// offset. From format level 11 it also notifies new members of pending join requests, if every member may approve
-// those.
+// offset. From format level 11, if the policy lets every member approve join requests, add also notifies the new
+// members about pending requests.
 func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offset {
 	if len(users) == 0 {
 		return 0

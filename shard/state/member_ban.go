@@ -178,9 +178,9 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// removeBanned removes those of the banned users who are members, and returns the offset of the log entry, or 0. The
-// entry ends their subscriptions to the conversation's log. If the conversation stores no members, any of the users may
-// be reading it, so the entry names them all.
+// removeBanned removes those of the banned users who are members. It returns the offset of the log entry for the
+// removal, or 0 if there is no such entry. The entry ends the removed users' subscriptions to the conversation's log.
+// If the conversation stores no members, any of the banned users might be reading its log, so the entry names them all.
 func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 	if !c.info.Policy.Members {
 		return c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users})
@@ -199,9 +199,9 @@ func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 	return offset
 }
 
-// notifyBans notifies non-members of a ban or its end through their user logs. Members see it in the conversation's log
-// instead. The notification goes through the outbox, which delivers changes to other slots. A user is skipped if the
-// outbox for their slot is full.
+// notifyBans notifies non-members, through their user logs, that they were banned or that their ban has ended. Members
+// see the ban in the conversation's log instead. The notification goes through the outbox, which delivers changes to
+// other slots. A user is skipped if the outbox for their slot is full.
 func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	if p := &c.info.Policy; !p.Notices && !p.Has(FeatureHideMemberChanges) {
 		return
@@ -239,7 +239,7 @@ func (c *conversation) banned(r kernel.Reader, user wire.UserID) bool {
 	return found && !row.expired(r.Now())
 }
 
-// banOf reads a user's ban, even if it has expired and its timer has not deleted it yet.
+// banOf reads a user's ban. It also returns an expired ban that the timer has not deleted yet.
 func (c *conversation) banOf(r kernel.Reader, user wire.UserID) (bannedRow, bool) {
 	if c.head.bans == 0 {
 		return bannedRow{}, false

@@ -8,8 +8,9 @@ import (
 // apply changes the members and their notification settings, all or nothing. It returns the combined result in done, or
 // a refusal in refused.
 //
-// Each of the four lists runs as a separate command. After the initial checks, only the command for Add or Remove can
-// be refused. At most one of those two lists is set, and it runs first, so a refusal leaves the state unchanged.
+// Each of the four lists in [UserChange] runs as a separate command. After the initial checks, only the command for Add
+// or Remove can be refused. At most one of those two lists is set, and its command runs first, so a refusal leaves the
+// state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
 	if u.isEmpty() {
@@ -26,7 +27,7 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 			return done, r
 		}
 	}
-	for _, one := range []struct {
+	for _, step := range []struct {
 		users []wire.UserID
 		command
 	}{
@@ -35,11 +36,11 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 		{u.Quiet, &Quiet{Conversation: conv.id(), Users: u.Quiet}},
 		{u.Loud, &Quiet{Conversation: conv.id(), Users: u.Loud, Off: true}},
 	} {
-		if len(one.users) == 0 {
+		if len(step.users) == 0 {
 			continue
 		}
-		r := one.apply(t, h)
-		if r := refusalForAll(&r, len(distinct(one.users))); r.Refusal != kernel.None {
+		r := step.apply(t, h)
+		if r := refusalForAll(&r, len(distinct(step.users))); r.Refusal != kernel.None {
 			return done, r
 		}
 		done.Timestamp, done.Offset = max(done.Timestamp, r.Timestamp), max(done.Offset, r.Offset)
@@ -48,8 +49,9 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 	return done, kernel.Result{}
 }
 
-// refusalForAll returns a refusal if the command with the result r was refused, either as a whole or for all of its
-// userCount users. A user who was already in the requested state does not count as refused.
+// refusalForAll examines r, the result of a command for userCount users. It returns a refusal if the command was
+// refused as a whole, or was refused for every one of those users. A user who was already in the requested state does
+// not count as refused.
 func refusalForAll(r *kernel.Result, userCount int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {

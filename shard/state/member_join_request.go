@@ -147,7 +147,8 @@ func (c joinRequests) hasPending() bool {
 	return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0
 }
 
-// remind notifies users who may have just become approvers, if any requests are pending.
+// remind notifies the given users that requests are pending, if any are. It is for users who might have just become
+// approvers.
 func (c joinRequests) remind(users ...wire.UserID) {
 	if c.hasPending() {
 		c.notify(kernel.OutboxNote{On: true}, users)

@@ -7,8 +7,8 @@ import (
 )
 
 // An officer is an owner, a manager, or a member with a custom role ([MemberMore.Title]). A conversation with an
-// extended policy (a [Charter]) indexes its officers in tableOfficer, so that finding them does not scan up to 100,000
-// members.
+// extended policy (a [Charter]) indexes its officers in tableOfficer. Without the index, finding the officers would
+// need a scan of up to 100,000 members.
 
 func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
 
@@ -47,7 +47,8 @@ func (c roster) scanOfficers() (found []wire.UserID) {
 	return found
 }
 
-// maxNotifiedApprovers limits how many members are notified of join requests. Every approver can still list them.
+// maxNotifiedApprovers limits how many members are notified of join requests. An approver who is not notified can still
+// list the requests.
 const maxNotifiedApprovers = 200
 
 // usersOf returns up to limit users, in id order, from a table that is keyed by user.

@@ -38,7 +38,7 @@ const maxMuteMillis = 3650 * dayMillis
 
 const (
 	// maxMutes limits the indefinite mutes in a conversation with stored members. maxRoomMutes limits all mutes, timed
-	// or not, in a conversation without them.
+	// or not, in a conversation without stored members.
 	maxMutes     = 500
 	maxRoomMutes = 10_000
 )
@@ -140,8 +140,8 @@ func (c roster) takeMute(user wire.UserID) (mutedRow, bool) {
 	return row, was
 }
 
-// restoreMute reapplies the mute that a returning member had when they left. It ignores the limit maxMutes, because the
-// member could otherwise speak again whenever that limit is reached.
+// restoreMute reapplies the mute that a returning member had when they left. It ignores the limit maxMutes. Otherwise,
+// while that limit is reached, a muted member could get rid of their mute by leaving and rejoining.
 func (c roster) restoreMute(m *Member) {
 	row, was := c.takeMute(m.User)
 	if !was || !row.mutedAt(c.t.Stamp) {
@@ -153,8 +153,8 @@ func (c roster) restoreMute(m *Member) {
 }
 
 // refuseMuted returns a refusal if the command's actor is muted. Commands call it before they change text that other
-// users see: names, nicknames and properties. It ignores a mute of the whole conversation, and refuses nothing below
-// format level 11.
+// users see: names, nicknames and properties. The function ignores a mute of the whole conversation, and refuses
+// nothing below format level 11.
 func (c *conversation) refuseMuted(t *txn) kernel.Result {
 	actor := t.Header.Actor
 	if actor == "" || !t.AtLevel(11) {
@@ -178,7 +178,7 @@ func (c *conversation) refuseMuted(t *txn) kernel.Result {
 }
 
 // muteUser mutes or unmutes a user who has no member row. Each mute has its own row, and a timed mute also has a timer.
-// Mutes of former members do not count toward the limit.
+// Mutes of former members do not count toward maxMutes or maxRoomMutes.
 func (c roster) muteUser(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 	key := c.scope.Name(nil, tableMuted, string(user))
 	old, was := loadMuted(c.t, key)
@@ -240,9 +240,9 @@ func sweepMuted(t *txn, key []byte) {
 	}
 }
 
-// A mutedRow records the mute of a user who has no member row. That happens if the conversation stores no members, if
-// it is a topic (which shares the members of its community), or if the user has left. A timed mute has no effect after
-// Until, even if its timer has not deleted the row yet.
+// A mutedRow records the mute of a user who has no member row. A user has no member row if the conversation stores no
+// members, if the conversation is a topic (which shares the members of its community), or if the user has left. A timed
+// mute has no effect after Until, even if its timer has not deleted the row yet.
 //
 //	| version 1 | until |
 type mutedRow struct {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Quiet turns off a conversation's push notifications for some members. A user can do so only for themselves. It
-// appends no log entry, but it advances Info.Updated.
+// Quiet turns off a conversation's push notifications for some members. A user can do so only for themselves. The
+// command appends no log entry, but it advances Info.Updated.
 type Quiet struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -60,8 +60,8 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // quietWithoutMembers handles [Quiet] in a conversation that stores no members, and changes nothing. The only such
-// conversation with push notifications is the app's broadcast to all users, which cannot be muted. There the command is
-// refused.
+// conversation with push notifications is the app's broadcast to all users. That broadcast cannot be muted, so the
+// command is refused for it.
 func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result kernel.Result) kernel.Result {
 	switch {
 	case t.AtLevel(11) && actor != "" && conv.banned(t, actor):
@@ -74,8 +74,8 @@ func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result k
 	}
 }
 
-// Muting adds exceptions and an end time to [Member.Quiet], the flag that turns off push notifications. The zero value
-// suppresses all of them indefinitely.
+// Muting adds exceptions and an end time to [Member.Quiet], the flag that turns off push notifications. With the zero
+// Muting, that flag suppresses all push notifications indefinitely.
 type Muting struct {
 	MentionsOnly bool `json:",omitempty"` // mentions and calls are still pushed; takes effect when Until is 0
 	// Until is when a timer ends the mute, in milliseconds since 1970. After that, all notifications are pushed again,
@@ -83,8 +83,8 @@ type Muting struct {
 	Until int64 `json:",omitempty"`
 }
 
-// fieldsWith encodes or decodes m together with another boolean field, flag. That field had a byte of its own before
-// format level 22 added Muting, and the bits of m now share that byte.
+// fieldsWith encodes or decodes m together with a boolean field of the enclosing value, the parameter flag. That field
+// had a byte of its own before format level 22 added Muting, and the bits of m now share that byte.
 func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {
@@ -100,8 +100,8 @@ const maxQuietMillis = 366 * dayMillis
 type Notify struct {
 	Conversation wire.ConversationID
 	Quiet        bool   // no push notifications
-	Ignore       bool   // implies Quiet; new messages also do not update the chat in their list
-	Muting       Muting // with Quiet; set only one of its fields. It needs format level 22
+	Ignore       bool   // implies Quiet; new messages also do not update the chat in the actor's chat list
+	Muting       Muting // used with Quiet; set only one field of Muting; needs format level 22
 }
 
 func (*Notify) Kind() kernel.Kind         { return kindNotify }
@@ -130,8 +130,8 @@ func (c roster) setNotifications(m *member, quiet, ignores bool) {
 	c.setNotificationsWith(m, quiet, ignores, Muting{})
 }
 
-// setNotificationsWith stores a member's notification settings, and updates their chat list. A topic (a
-// sub-conversation of a community) stores them in a row of its own.
+// setNotificationsWith stores a member's notification settings, and updates the member's chat list. For a topic (a
+// sub-conversation of a community), the settings are stored in a separate row instead of the member row.
 func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
@@ -156,8 +156,8 @@ func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muti
 	listUpdater(c).updateMembers(m.User)
 }
 
-// replaceMuting reschedules a member's timer, and returns the [Muting] to store. A timed mute keeps the old
-// MentionsOnly, which applies again when the mute ends.
+// replaceMuting reschedules the timer that ends a member's notification mute, and returns the [Muting] to store. A new
+// timed mute keeps the previous value of MentionsOnly, which applies again when the mute ends.
 func (c roster) replaceMuting(user wire.UserID, old, next Muting) Muting {
 	if old.Until != 0 {
 		c.t.ClearTimer(old.Until, timerQuiet, c.mutingKey(user))
@@ -177,8 +177,8 @@ func (c *conversation) mutingKey(user wire.UserID) []byte {
 	return c.scope.Name(nil, tableMember, string(user))
 }
 
-// sweepQuiet ends a timed notification mute. It ignores a stale timer, such as that of a member who has left, because
-// the stored end time no longer matches.
+// sweepQuiet ends a timed notification mute. It ignores a stale timer, such as the timer of a member who has left. A
+// timer is stale if its deadline differs from the stored end time.
 func sweepQuiet(t *txn, w kernel.Timer) {
 	s, name, err := kernel.SplitKey(w.Row)
 	if err != nil {
