@@ -18,8 +18,9 @@ func (c roster) ownersExcept(user wire.UserID, limit int) []wire.UserID {
 
 func (c roster) hasOwnerExcept(user wire.UserID) bool { return len(c.ownersExcept(user, 1)) > 0 }
 
-// replacedOwners returns the owners to demote when the command's actor makes newOwner the owner. A user demotes only
-// themselves. The app (an empty actor) demotes all other owners, from format level 11.
+// replacedOwners returns the owners to demote when the command's actor makes newOwner the owner. If the actor is a
+// user, only that user is demoted. If the actor is the app (an empty actor), all owners other than newOwner are
+// demoted, from format level 11.
 func (c roster) replacedOwners(newOwner *member) []wire.UserID {
 	switch actor := c.t.Header.Actor; {
 	case actor != "" && newOwner.Role != RoleOwner:
@@ -43,8 +44,8 @@ func (c roster) transfer(newOwner *member, former []wire.UserID) (offset wire.Of
 	for _, user := range former {
 		offset = c.setRole(c.t.member(c.scope, user), role)
 	}
-	// Lift the new owner's mute: no user outranks the owner, so no user could lift it later. If only the app may mute,
-	// the mute stays.
+	// Lift the new owner's mute: no user outranks the owner, so no user would be able to lift the mute later. If only
+	// the app is allowed to mute, the mute stays.
 	if c.t.AtLevel(11) && newOwner.mutedAt(c.t.Stamp) && c.info.Policy.Who(MayMute) != WhoApp {
 		c.mute(newOwner.User, mutedRow{}, false)
 		offset = c.append(c.t, &Entry{Kind: EntryUnmuted, Users: []wire.UserID{newOwner.User}})
@@ -52,8 +53,9 @@ func (c roster) transfer(newOwner *member, former []wire.UserID) (offset wire.Of
 	return offset
 }
 
-// roleOnReturn returns a new member's role in a conversation where [Policy.creatorOwns] is true. The creator becomes
-// the owner again, unless somebody else has been made the owner. That exception applies from format level 11.
+// roleOnReturn returns the role of a user who joins a conversation where [Policy.creatorOwns] is true. A creator who
+// rejoins becomes the owner again. From format level 11, the creator becomes an ordinary member instead if somebody
+// else has been made the owner.
 func (c roster) roleOnReturn(user wire.UserID) Role {
 	if user != c.info.Creator || c.t.AtLevel(11) && c.head.flags&headRoles != 0 && c.hasOwnerExcept(user) {
 		return RoleMember

@@ -12,8 +12,8 @@ type MemberMore struct {
 	Properties []Property
 
 	ClearedSeq    wire.Seq    // the member cleared their history up to this message
-	ClearedOffset wire.Offset // offset of the entry that cleared it
-	Hidden        uint32      // number of later messages that they deleted for themselves
+	ClearedOffset wire.Offset // offset of the log entry that cleared the history
+	Hidden        uint32      // how many messages after ClearedSeq the member has deleted for themselves
 	Dismissed     bool        // the chat is left out of their list until it has a visible message
 
 	Ignores    bool     // new messages do not update the chat in their list
@@ -76,8 +76,8 @@ func setText(text, newText *string, limit int) bool {
 }
 
 // SetMember changes a member's profile in a conversation. Members can change their own nickname and properties. The
-// owner and users with [MayMute] can change those of lower-ranked members. Setting Title, the custom role, needs
-// [MayAppoint].
+// owner and users with [MayMute] can also change the nickname and properties of lower-ranked members. Setting Title,
+// the custom role, needs [MayAppoint].
 type SetMember struct {
 	Conversation    wire.ConversationID
 	User            wire.UserID

@@ -17,8 +17,8 @@ func (c *conversation) role(t *txn, user wire.UserID) Role {
 	return RoleMember
 }
 
-// checkOutranks refuses an actor who does not outrank user, the member that they act on. It returns NotMember if user
-// is not a member. Without [Policy.Ranked], every actor passes.
+// checkOutranks refuses an actor who does not outrank user, the target of the action. It returns NotMember if user is
+// not a member. Without [Policy.Ranked], any actor is allowed to act on any member.
 //
 // The app (an empty actor) and owners outrank everybody. The exception is a conversation with an extended policy (a
 // [Charter]), where an owner cannot act on themselves.
@@ -36,7 +36,8 @@ func (c *conversation) checkOutranks(t *txn, actor, user wire.UserID) kernel.Ref
 	return kernel.None
 }
 
-// rankWeight orders members by rank. Within a rank, a member with a custom role weighs more.
+// rankWeight returns a number that orders members by rank. Within a rank, a member with a custom role gets a higher
+// number than a member without one.
 func rankWeight(t *txn, c *conversation, user wire.UserID) Role {
 	w := 2 * c.role(t, user)
 	if p := &c.info.Policy; p.Members && p.role(t.member(c.scope, user).more().Title) != nil {

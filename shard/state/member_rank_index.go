@@ -7,10 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rank index lists a large conversation's owners and managers, so that listing them or changing the owner does not
-// read all members. From format level 11 it is built when the conversation becomes large, or on first use if it was
-// large before. A row under [RoleNone] marks the index as built. From then on every command maintains it, regardless of
-// the format level of its Raft entry.
+// The rank index lists a large conversation's owners and managers, so that a request to list them or to change the
+// owner does not read all members. From format level 11 the index is built when the conversation becomes large. A
+// conversation that was already large gets its index on first use.
+//
+// A row under [RoleNone] marks the index as built. Once that row exists, every command maintains the index, regardless
+// of the format level of the command's Raft entry.
 
 // maxUnindexed is the largest number of members for which no rank index is needed.
 const maxUnindexed = 100

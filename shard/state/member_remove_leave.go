@@ -6,9 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RemoveMembers removes users from a conversation. A user who removes only themselves leaves it. Refused users are
-// listed in Result.Users. If the command names one user, who is not a member, it is refused as a whole. That does not
-// apply under LeanCloud's permission model (any [Rules] other than [RulesPreset]).
+// RemoveMembers removes users from a conversation. A user who removes only themselves leaves the conversation. Users
+// who cannot be removed are listed in Result.Users.
+//
+// If the command names only one user, and that user cannot be removed, the whole command is refused. There is one
+// exception. Under LeanCloud's permission model (any [Rules] other than [RulesPreset]), naming a single non-member
+// succeeds, and Result.Users lists that user.
 type RemoveMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -118,8 +121,8 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	return offset
 }
 
-// deleteMemberRows deletes a member's rows, except for those that correct their unread count (see unread_exception.go).
-// Those rows hold a running sum, which continues if the user rejoins.
+// deleteMemberRows deletes a member's rows, except for the rows that correct the member's unread count (see
+// unread_exception.go). The rows that are kept hold a running sum, which continues if the user rejoins.
 func (c roster) deleteMemberRows(user wire.UserID) {
 	m := c.t.member(c.scope, user)
 	if m.mutedForEver() {

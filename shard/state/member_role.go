@@ -9,8 +9,8 @@ import (
 // SetRole sets a member's role. It needs [MayAppoint], which by default only owners and the app have. When another
 // member is made the owner, the former owner becomes a manager.
 //
-// With [Policy.OwnerStays], managers may set roles too. A user can then change only lower-ranked members, and only to
-// member or manager.
+// With [Policy.OwnerStays], managers are allowed to set roles too. Under that policy a user can change only the roles
+// of lower-ranked members, and the new role must be member or manager.
 type SetRole struct {
 	Conversation wire.ConversationID
 	User         wire.UserID

@@ -10,9 +10,9 @@ import (
 // MemberSettings is everything that a member has chosen for one chat. Chat lists, push notifications, exports and
 // clients all get these settings through this type.
 //
-// The first four fields are stored in separate fields of [Member], [MemberMore] and [ChatPreview], whose layout is
-// released and cannot change. This file converts between the two forms. Add a new setting to [MemberOptions], which
-// each of those structs stores as one field.
+// The first four fields are stored in separate fields of [Member], [MemberMore] and [ChatPreview]. The layout of those
+// three structs is released and cannot change. This file converts between MemberSettings and the separate fields. Add
+// any new setting to [MemberOptions], which is stored as a single field.
 type MemberSettings struct {
 	Quiet    bool // no push notifications
 	Ignored  bool // new messages do not update the chat in the member's list
@@ -22,8 +22,9 @@ type MemberSettings struct {
 	Options MemberOptions
 }
 
-// MemberOptions holds the [MemberSettings] that are newer than format level 22. There are none yet. It must stay
-// comparable. A topic has the options of its community (its parent conversation).
+// MemberOptions holds the [MemberSettings] that are newer than format level 22. There are none yet. The struct must
+// stay comparable with ==. In a topic, a member has the same options as in the topic's community (its parent
+// conversation).
 type MemberOptions struct{}
 
 // fields encodes or decodes the options. It must call [taggedField] once for each option, and do nothing else.
@@ -35,8 +36,8 @@ func (m *Member) Settings() MemberSettings {
 	return MemberSettings{Quiet: m.Quiet, Ignored: more.Ignores, Muting: more.Muting, Archived: more.Archived, Options: more.Options}
 }
 
-// SetSettings changes m, but stores nothing. It leaves m.More nil if it can, because a row with More needs a newer
-// encoding version.
+// SetSettings changes m, but stores nothing. If m.More is nil, it stays nil unless one of the settings needs it,
+// because a row with More needs a newer encoding version than a row without.
 func (m *Member) SetSettings(s MemberSettings) {
 	if m.Quiet = s.Quiet; m.Settings() != s {
 		more := m.more()
@@ -50,14 +51,14 @@ func (cp *ChatPreview) Settings() MemberSettings {
 	return MemberSettings{Quiet: cp.Quiet, Ignored: cp.Ignored, Muting: cp.Muting, Archived: cp.Archived, Options: cp.Options}
 }
 
-// standing returns the settings that are copied into the member's chat list, which is filtered and counted by them.
+// standing returns the settings that are copied into the member's chat list. The list's filters and totals depend on
+// these settings.
 func (s MemberSettings) standing() Standing {
 	return Standing{Quiet: s.Quiet, Archived: s.Archived, Options: s.Options}
 }
 
-// exported returns the settings as fields of a user's data export. clearedSeq, the last message of the history that the
-// member has cleared, is not a setting. It is included here because the released export format has it among these
-// fields.
+// exported returns the settings as fields of a user's data export. clearedSeq is the message up to which the member has
+// cleared their history. It is not a setting, but the released export format places it among the settings.
 func (s MemberSettings) exported(clearedSeq wire.Seq) record.Record {
 	return record.Record{"notifications_off", s.Quiet, "ignored", s.Ignored, "archived", s.Archived, "cleared_up_to_seq", clearedSeq}.
 		With(s.Muting.exported()...)
@@ -68,7 +69,7 @@ func (m *Muting) exported() record.Record {
 }
 
 // changeSettings applies a command that changes the actor's settings for a chat in their list. A topic has no such
-// settings, so there the command is refused with the text topicRefusal.
+// settings. If the conversation is a topic, the command is refused with the text topicRefusal.
 func changeSettings(t *txn, topicRefusal string, change func(*MemberSettings)) kernel.Result {
 	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {

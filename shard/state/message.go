@@ -37,12 +37,15 @@ type Message struct {
 	// Timestamp. It is 0 for a message that was sent here.
 	Brought int64 `json:",omitempty"`
 
-	// Accepted and Redated correct the effects of a clock that was ahead, and are usually 0. Accepted is the real send
-	// time if an earlier message has forced Timestamp into the future. Redated is set if the message was itself stamped
-	// by the wrong clock: it is the time at which the repair found that. See rewind_rows.go.
+	// Accepted and Redated correct the effects of a clock that was ahead, and are usually 0. See rewind_rows.go.
+	//
+	//   - Accepted is the real send time. It is set if an earlier message has forced Timestamp into the future.
+	//   - Redated is set if the message itself was stamped by the wrong clock. It is the time at which the message was
+	//     repaired.
 	Accepted, Redated int64 `json:",omitempty"`
 
-	// Push is the sender's payload for push notifications to offline users. If it is empty, the app's default is used.
+	// Push is the sender's payload for push notifications to offline users. If Push is empty, the app's default payload
+	// is used.
 	Push []byte `json:",omitempty"`
 
 	More *MessageMore `json:",omitempty"`
@@ -98,7 +101,8 @@ const (
 //
 //	| brought, or 0 | push data | [MessageMore] |
 //
-// Version 5 ends with | accepted | redated | version |, followed by the ending of that earlier version.
+// Version 5 adds | accepted | redated | version |. The inner version is one of 1 to 4, and the row then ends as that
+// version does.
 func appendMessage(b []byte, m *Message) []byte {
 	var flags byte
 	if m.MentionAll {
@@ -263,8 +267,9 @@ func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
 	return m
 }
 
-// messageTime returns a message's timestamp, if the message is stored. It uses Scan because Get keeps a copy of each
-// row until the next commit, and retention reads the oldest messages of many conversations at once.
+// messageTime returns a message's timestamp, if the message is stored. It uses Scan instead of Get to save memory: Get
+// keeps a copy of each row until the next commit, and retention reads the oldest messages of many conversations at
+// once.
 func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
 	t.Scan(s.Number(nil, tableMessage, uint64(seq)), s.Number(nil, tableMessage, uint64(seq)+1), func(_, value []byte) bool {
 		m, err := decodeWithoutBody(wire.ConversationID(s.Root), seq, value)
@@ -321,9 +326,9 @@ func findVisibleMessage(t *txn, h *kernel.Header, id wire.ConversationID, messag
 	return conv, m, kernel.None
 }
 
-// findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. From format level 11, an
-// actor with the given permission also finds messages from before they joined, and messages that they have hidden.
-// Messages targeted at other members are still not found.
+// findMessageAsModerator is like findVisibleMessage, for actions such as recalling and unpinning. From format level 11,
+// an actor with the given permission also finds messages that were sent before the actor joined, and messages that the
+// actor has hidden. Messages that are targeted at other members are still not found.
 func findMessageAsModerator(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
 	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.NotFound || !t.AtLevel(11) {

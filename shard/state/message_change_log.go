@@ -6,10 +6,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Clients keep copies of messages, and read the conversation's log to keep them current. So from format level 11 no
-// stored message changes without a log entry. [conversation.writeMessage] records each change as pending, and a log
-// entry about the message clears that record. When the command ends, the changes still pending become one
-// [EntryRewritten] for each conversation. A new command therefore cannot forget to log a change.
+// Clients keep copies of messages, and read the conversation's log to keep those copies current. So from format level
+// 11 no stored message changes without a log entry.
+//
+// [conversation.writeMessage] records each change as pending. If the command appends a log entry about the message, the
+// change is no longer pending. When the command ends, the changes that are still pending become one [EntryRewritten]
+// for each conversation. The author of a new command therefore cannot forget to log a change.
 
 // SeqRange is an inclusive range of message sequence numbers.
 type SeqRange struct{ From, Upto wire.Seq }
@@ -38,7 +40,7 @@ func (c *conversation) noteRewritten(t *txn, seq wire.Seq) {
 	}
 }
 
-// clearPendingRewrite clears the pending changes of a message, because a log entry now reports them.
+// clearPendingRewrite clears the pending changes of a message. It is called when a log entry reports those changes.
 func (c *conversation) clearPendingRewrite(t *txn, seq wire.Seq) {
 	t.rewrites = slices.DeleteFunc(t.rewrites, func(r rewrite) bool { return r == rewrite{c, seq} })
 }

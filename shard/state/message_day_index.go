@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DayRow holds the sequence number of a conversation's first message on one day. It is written with that message.
-// Exports, and queries for the history of a whole app, use it to find a day's messages.
+// DayRow holds the sequence number of a conversation's first message on one day. The row is written together with that
+// message. Exports, and queries for the history of a whole app, use these rows to find a day's messages.
 type DayRow struct {
 	Conversation wire.ConversationID
 	First        wire.Seq
@@ -59,9 +59,9 @@ func decodeDay(b []byte) (wire.Seq, error) {
 // DailyMessages counts an app's messages in this shard for each of the last ActiveDays UTC days. counts[0] is the day
 // that contains millis, counts[1] is the day before, and so on.
 //
-// A conversation's count for a day is the difference between that day's first sequence number and the next day's. So a
-// send writes no counter. The cost is that the query reads a row for each conversation and day. It also misses messages
-// that were deleted by retention, or together with their conversation.
+// A conversation's count for a day is the difference between that day's first sequence number and the next day's. A
+// send therefore does not have to write a counter. The drawback is that the query reads a row for each conversation and
+// day. The counts also leave out messages that retention has deleted, and the messages of deleted conversations.
 func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64) (counts [ActiveDays]int64, _ error) {
 	v, err := s.View()
 	if err != nil {
@@ -75,11 +75,11 @@ func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64)
 	}
 	add := func(start dayStart, end wire.Seq) {
 		if end > start.first {
-			counts[max(today-start.day, 0)] += int64(end - start.first) // a clock may have been ahead
+			counts[max(today-start.day, 0)] += int64(end - start.first) // a day can be in the future if a clock was ahead
 		}
 	}
 	var slot wire.Slot
-	latest := map[wire.ConversationID]dayStart{} // the latest day seen so far of each conversation in the current slot
+	latest := map[wire.ConversationID]dayStart{} // for each conversation in the current slot: its latest day so far
 	endSlot := func() {
 		for id, start := range latest {
 			if c := loadConversation(v, conversationScope(app, id)); c.live(v.Now()) == kernel.None {

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteMessage deletes a message silently: unlike a recall, it shows no notice to clients. Only the app may do so. A
-// placeholder row remains, so that sequence numbers and the running totals in later messages do not change.
+// DeleteMessage deletes a message silently: unlike a recall, the deletion shows no notice to clients. Only the app is
+// allowed to issue the command. A placeholder row remains, so that sequence numbers and the running totals in later
+// messages ([Message.Count]) do not change.
 type DeleteMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetDisappearing sets the lifetime of a conversation's future messages. In a direct chat either user may do so.
-// Elsewhere it needs [MayChange].
+// SetDisappearing sets the lifetime of a conversation's future messages. In a direct chat, either user is allowed to
+// set the lifetime. In other conversations the command needs [MayChange].
 type SetDisappearing struct {
 	Conversation wire.ConversationID
 	Millis       int64     // 0: messages do not disappear
@@ -67,7 +67,8 @@ func refuseLifetime() kernel.Result {
 // Lifetime returns the milliseconds that an [EntryDisappearingSet] has set.
 func (e *Entry) Lifetime() int64 { return bin.NewReader(e.Changed).Varint() }
 
-// Disappears returns when the message is deleted, in milliseconds since 1970, or 0.
+// Disappears returns when the message's lifetime ends, in milliseconds since 1970. It returns 0 if the message has no
+// lifetime.
 func (m *Message) Disappears() int64 {
 	if !m.Is(TraitDisappearing) {
 		return 0

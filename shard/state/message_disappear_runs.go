@@ -7,10 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A disappearing message is deleted when its lifetime ends, and must then be subtracted from unread counts. Recalled
-// messages have one row each for that purpose. But every message of a conversation may disappear, so with one row each,
-// computing the unread count of a long-absent member would get slower without bound. Therefore one row stores a run: a
-// range of adjacent messages that have disappeared. Messages with the same lifetime form a single run.
+// A disappearing message is deleted when its lifetime ends, and must then be subtracted from unread counts. For
+// recalled messages, that subtraction uses one row for each message. But all messages of a conversation might
+// disappear. With one row for each of them, the time to compute a long-absent member's unread count would grow without
+// bound.
+//
+// Therefore one row stores a run: a range of adjacent messages that have disappeared. Messages with the same lifetime
+// form a single run.
 
 func disappearedKey(s kernel.Scope, upto wire.Seq) []byte {
 	return s.Number(nil, tableDisappeared, uint64(upto))
@@ -30,7 +33,7 @@ func disappearedRuns(r kernel.Reader, s kernel.Scope, seq wire.Seq, limit int) (
 	return all
 }
 
-// addToRun adds a deleted message to a run, and deletes its individual row in tableRecalled.
+// addToRun adds a deleted message to a run, and deletes the message's own row in tableRecalled.
 func (c *conversation) addToRun(t *txn, seq wire.Seq) {
 	t.Delete(c.scope.Number(nil, tableRecalled, uint64(seq)))
 	merged := SeqRange{seq, seq}
@@ -59,7 +62,8 @@ func countDisappeared(r kernel.Reader, c *conversation, user wire.UserID, p wire
 	return n
 }
 
-// skipDisappeared moves the start of the next page past a run, so that a reader does not page through it.
+// skipDisappeared moves the start of the next page past a run, so that a reader does not have to page through the run's
+// messages.
 func (c conversationView) skipDisappeared(page *HistoryPage, oldestFirst bool, within SeqRange) {
 	if !page.More {
 		return

@@ -11,7 +11,7 @@ import (
 // Extension is a key-value pair that a member has attached to a message, or a change to such a pair.
 type Extension struct {
 	Key, Value string
-	Version    uint64 // offset of the log entry that set it, so versions never repeat; 0: the key does not exist
+	Version    uint64 // offset of the log entry that set the value, so versions never repeat; 0: the key does not exist
 	Removed    bool
 	Compare    bool // in a change: apply it only if the stored version equals Version
 }
@@ -20,7 +20,8 @@ func (e *Extension) fields(f *fieldCodec) {
 	f.values(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare)
 }
 
-// extensionRow is a stored extension. It records who set it, so that erasing that user deletes it.
+// extensionRow is a stored extension. The row records the user who set the extension, so that erasing that user also
+// deletes the extension.
 type extensionRow struct {
 	Extension
 	By wire.UserID
@@ -47,13 +48,13 @@ const (
 	maxExtensionValue   = 1 << 10
 )
 
-// Extend changes a message's extensions. Result.Data holds the current state of the extensions that were not changed
-// because their version did not match.
+// Extend changes a message's extensions. A change is skipped if its expected version does not match the stored version.
+// Result.Data holds the current state of the extensions whose changes were skipped.
 type Extend struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
 	Changes      []Extension
-	Clear        bool      // all are removed first
+	Clear        bool      // remove all extensions before applying Changes
 	Rules        PairRules // the app's settings for direct chats
 }
 

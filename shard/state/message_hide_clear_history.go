@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxHidden limits how many messages a member can hide individually, because computing their unread count reads all of
-// those messages. At the limit the member must clear the history.
+// maxHidden limits how many messages a member can hide individually, because computing the member's unread count reads
+// all of the hidden messages. A member who has reached the limit must clear the history before hiding more.
 const maxHidden = 1000
 
 func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
@@ -41,8 +41,11 @@ func (e *Entry) Hidden() []wire.Seq {
 }
 
 // Hide deletes messages only for the actor, the member who sends the command. Messages that the actor cannot read are
-// skipped. From format level 11 a row under each message points to the actor, so that retention can delete the actor's
-// row together with the message.
+// skipped.
+//
+// Each hidden message gets a row in tableHidden, keyed by the actor. From format level 11 it also gets a second row,
+// keyed by the message, that names the actor. When retention deletes the message, it uses the second row to find and
+// delete the first.
 type Hide struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID
@@ -91,7 +94,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 // Clear deletes all messages so far for the actor alone.
 type Clear struct {
 	Conversation wire.ConversationID
-	Dismiss      bool // the chat leaves their list, until the next message
+	Dismiss      bool // the chat leaves the actor's list until the next message
 }
 
 func (*Clear) Kind() kernel.Kind         { return kindClear }
@@ -113,7 +116,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // changeVisibleHistory stores which messages a member sees. It also appends a log entry that only this member can read,
-// so that their other devices apply the change.
+// so that the member's other devices apply the change.
 func changeVisibleHistory(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)

@@ -10,28 +10,30 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// journal lists a conversation's newest sends, to save writes. It is stored in the conversation's head, the row of
-// counters that every send writes anyway. Without the journal, each send would write two more rows:
+// journal lists a conversation's newest sends, to save writes. The journal is stored in the conversation's head, the
+// row of counters that every send writes anyway. Without the journal, each send would write two rows besides the
+// message and the head:
 //
 //   - the sender's unread exception, which records that the message is not unread for its own sender (see
 //     unread_exception.go);
 //   - the send's response, which is returned again if a client retries with the same idempotency key.
 //
-// One journal record replaces both. A flush writes those rows for all records, several values to a row, and empties the
-// journal. A record is
+// One journal record replaces both rows. A flush writes the replaced rows for all records, packing several values into
+// each row, and empties the journal. A record is
 //
 //	| sender's position * 2 + counted (1 byte) | user | instance | n | seq | offset | timestamp |
 //
-// The sender's position is their index among the journal's senders, and only a sender's first record has the user and
-// the instance. The instance (a random id of the client) and the counter n form the idempotency key. The last three
-// fields are deltas from the previous record.
+// The sender's position is their index among the journal's senders. Only a sender's first record has the user and the
+// instance. The instance (a random id of the client) and the counter n form the idempotency key. The fields seq, offset
+// and timestamp are deltas from the previous record.
 //
-// A message is counted if it raises unread counts. Every counted message since the first record is in the journal, and
-// has no exception row. So any code that counts a message in another way must flush first. See also [kernel.Deferrer].
+// A message is counted if it raises unread counts. From the journal's first record on, every counted message has a
+// record in the journal, and has no exception row. To preserve this invariant, any code that counts a message without
+// adding a record must first flush the journal. See also [kernel.Deferrer].
 //
-// The store's cost depends more on rows than on bytes. With a record of about 7 bytes, a send usually writes only two
-// rows: the message and the head. A flush writes the same rows that earlier format levels write immediately, so old
-// rows need no migration. The journal is flushed:
+// The cost of writing to the store depends more on the number of rows than on their size. A record takes about 7 bytes,
+// and lets a send usually write only two rows: the message and the head. A flush writes the same rows that earlier
+// format levels write during the send, so old rows need no migration. The journal is flushed:
 //
 //   - when the journal is full;
 //   - before a message that is targeted, has an id from the app, comes after a message with a future timestamp, or is
@@ -40,12 +42,12 @@ import (
 //   - when one of its messages is trimmed, one of its senders is erased, or the conversation is
 //     destroyed.
 //
-// A stored response is kept for 24 hours. For a response in the journal, that period begins with the flush. Responses
-// for random idempotency keys, which LeanCloud's protocol and the server API use, are never in the journal.
+// A stored response is kept for 24 hours. For a response in the journal, that period begins with the flush. LeanCloud's
+// protocol and the server API use random idempotency keys, and the responses for such keys are never in the journal.
 type journal []byte
 
-// A journal that has reached either limit is flushed before the next record. The limits determine what apply writes, so
-// changing one needs a new format level.
+// A journal that has reached either limit is flushed before the next record is added. The limits determine what apply
+// writes, so changing a limit needs a new format level.
 const (
 	journalLevel = 17 // the format level that added the journal
 
@@ -80,7 +82,8 @@ func (r *journalRecord) response(id wire.ConversationID) kernel.Result {
 	return kernel.Result{MessageID: wire.NewMessageID(id, r.timestamp, r.seq), Seq: r.seq, Offset: r.offset, Timestamp: r.timestamp}
 }
 
-// journalReader iterates over a journal without allocating. At the end it keeps the last record.
+// journalReader iterates over a journal without allocating. After the iteration ends, the reader still holds the last
+// record.
 type journalReader struct {
 	journalRecord
 	in                   bin.Reader
@@ -184,7 +187,7 @@ func (j journal) countAfter(user wire.UserID, p wire.Seq) (n int64, ok bool) {
 	return n, len(j) > 0
 }
 
-// has reports whether a message has a record. A targeted message never has one.
+// has reports whether a message has a record. A targeted message never has a record.
 func (j journal) has(seq wire.Seq) bool {
 	r := j.reader()
 	for r.next() {
@@ -211,8 +214,8 @@ func fitsJournal(t *txn, m *Message) bool {
 	return t.AtLevel(journalLevel) && len(m.addressees()) == 0 && !m.Imported && m.Timestamp == t.Stamp
 }
 
-// addToJournal adds a new message to the unread counts. If the kernel allows it, the record also stores the response to
-// the command.
+// addToJournal adds a record for a new message, and counts the message as unread if m.Counted is set. If
+// [kernel.Txn.DeferResponse] allows it, the record also stores the response to the command.
 func (c *conversation) addToJournal(t *txn, m *Message) {
 	add := journalRecord{counted: m.Counted, seq: m.Seq, offset: m.Offset, timestamp: m.Timestamp}
 	if t.DeferResponse() {
@@ -257,8 +260,8 @@ func (c *conversation) flushJournal(t *txn) {
 	c.touch(t)
 }
 
-// trimJournal flushes the journal if it has a record of a message up to upto, which retention is deleting. Otherwise
-// that message's sender and time would stay in the head.
+// trimJournal is called when retention deletes the messages up to the sequence number upto. It flushes the journal if
+// one of those messages has a record. Without the flush, the deleted message's sender and time would stay in the head.
 func (c *conversation) trimJournal(t *txn, upto wire.Seq) {
 	if r := c.head.journal.reader(); r.next() && r.seq <= upto {
 		c.flushJournal(t)

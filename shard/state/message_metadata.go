@@ -44,12 +44,12 @@ type Carried struct {
 	ReplyTo  wire.MessageID
 	Quote    string // an excerpt of the text of ReplyTo
 	Platform string
-	Face     Face // the sender's name and avatar, as seen by their node when sending
+	Face     Face // the sender's name and avatar, as the sender's node saw them at the time of sending
 
 	Thread wire.MessageID `json:",omitempty"` // with TraitThreadReply: the id of the thread's first message (its root)
 
 	Poll     *Poll `json:",omitempty"`
-	Lifetime int64 `json:",omitempty"` // milliseconds from its timestamp until it disappears
+	Lifetime int64 `json:",omitempty"` // milliseconds from [Message.Arrived] until the message disappears
 }
 
 func (c *Carried) fields(f *fieldCodec) {
@@ -80,8 +80,8 @@ type MessageMore struct {
 	StreamEnd StreamEnd     `json:",omitempty"` // with TraitStreamed
 
 	// Missed is set with TraitMissed. It lists the users who are notified of the missed call: the caller and some
-	// invitees. Unlike the field Call, it is kept when the message is recalled, because their unread counts depend on
-	// it.
+	// invitees. Unlike the field Call, Missed is kept when the message is recalled, because the unread counts of those
+	// users depend on the list.
 	Missed []wire.UserID `json:",omitempty"`
 }
 
@@ -185,8 +185,9 @@ func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 	}
 }
 
-// The kinds of rows in tableAside, which holds data that is attached to one message. Each comment shows the rest of the
-// key ("-": nothing), and then what the row holds, if the name does not say so.
+// The kinds of rows in tableAside, which holds data that is attached to one message. Each comment shows the part of the
+// key that follows the kind ("-" means that nothing follows). If the constant's name does not say what the row holds,
+// the comment adds that.
 const (
 	asideExtension byte = 1  // | key |
 	asideReaction  byte = 2  // | n (1 byte) | emoji, n | user |

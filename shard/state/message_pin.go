@@ -9,9 +9,11 @@ import (
 // maxPinned limits the pinned messages of a conversation.
 const maxPinned = 50
 
-// Pin pins a message for all members, or unpins it. If maxPinned messages are already pinned, it first unpins the
-// oldest one that the actor (the user who sends the command) cannot see, because the actor could not unpin that one by
-// hand. If the actor can see them all, the command is refused.
+// Pin pins a message for all members, or unpins it.
+//
+// If maxPinned messages are already pinned, the command first unpins the oldest pinned message that the actor (the user
+// who sends the command) cannot see. The actor might have no other way to unpin that message. If the actor can see all
+// pinned messages, the command is refused.
 type Pin struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -78,9 +80,9 @@ func (c *conversation) togglePin(t *txn, m *Message) kernel.Result {
 	return c.appendMetadataEntry(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
 }
 
-// pinned returns the pinned messages with or without [TraitDropped], oldest first. A dropped message was sent in a
-// direct chat by a user who is silently blocked, and only that user sees it. So the two groups count toward maxPinned
-// separately.
+// pinned returns pinned messages, oldest first. The parameter dropped selects either the messages with [TraitDropped]
+// or the messages without it. A dropped message was sent in a direct chat by a user who is silently blocked, and only
+// that user sees it. Dropped messages therefore count toward maxPinned separately from the others.
 func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {
 	prefix := c.scope.Key(nil, tablePinned)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), 2*maxPinned) {

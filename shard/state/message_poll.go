@@ -17,7 +17,7 @@ const MaxPollOptions = 20
 // search, push notifications and clients without poll support need no special handling.
 type Poll struct {
 	Multiple, Anonymous bool
-	Closes              int64 // milliseconds since 1970; 0: only by [ClosePoll]
+	Closes              int64 // when voting ends, in milliseconds since 1970; 0: only [ClosePoll] ends it
 	Closed              bool
 	Voters              uint32
 	Counts              []uint32 // one for each option
@@ -109,7 +109,8 @@ func PollText(question string, options []string) string {
 	return string(text)
 }
 
-// SplitPoll reverses [PollText] for a message's body. It returns no options if the body does not end with n of them.
+// SplitPoll reverses [PollText] for a message's body. It returns no options if the body does not end with n numbered
+// options.
 func SplitPoll(body []byte, n int) (question string, options []string) {
 	text, _ := wire.TextOf("", body)
 	lines := strings.Split(text, "\n")

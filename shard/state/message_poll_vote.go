@@ -112,7 +112,7 @@ func (p *Poll) replaceVote(old, current Choices) {
 }
 
 // uncountVote removes the vote of an erased user from the poll's counts. An anonymous vote stays in the counts, because
-// a change in them would reveal the erased user's choice.
+// a change in the counts would reveal the erased user's choice.
 func (c *conversation) uncountVote(t *txn, m *Message, row []byte) {
 	var old Choices
 	if m.Is(TraitPoll) && !m.More.Poll.Anonymous && readRow(t, row, &old) {

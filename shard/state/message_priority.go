@@ -4,8 +4,8 @@ import (
 	"cmp"
 )
 
-// Priority determines which messages a chat room drops first when it exceeds its limit of messages a second. Its
-// numbers match the protocol's. It is stored as a message flag (a [Trait]).
+// Priority determines which messages a chat room drops first when the room exceeds its limit of messages per second.
+// The numeric values match the protocol's. A message's priority is stored as a flag (a [Trait]).
 type Priority uint8
 
 // The priorities.
@@ -59,8 +59,8 @@ func (m *Message) Priority() Priority {
 }
 
 // SetTransientPriority sets the priority of a new transient message, one that is delivered but not stored. It also sets
-// Receipt for a high priority. A transient message has no receipts, so nodes of all releases read that field as the
-// priority.
+// Receipt if the priority is high. A transient message has no receipts, so Receipt is free for this use, and nodes of
+// all releases read it as a high priority.
 func (m *Message) SetTransientPriority(p Priority) {
 	if m.Receipt = p == PriorityHigh; p != PriorityNormal {
 		m.changeMore().Traits |= p.Trait()

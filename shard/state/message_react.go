@@ -13,7 +13,7 @@ import (
 type Reaction struct {
 	Emoji string
 	Count uint32
-	Own   bool // the reader is among them; not stored, see [Asides.MarkOwn]
+	Own   bool // the reader is among those users; not stored, see [Asides.MarkOwn]
 }
 
 func (r *Reaction) fields(f *fieldCodec) {
@@ -86,8 +86,8 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // spelling returns the form of the emoji under which the reaction is stored. Forms differ only in Unicode variation
-// selectors. It prefers the form with which the actor has already reacted, and then one that the message already has.
-// Below format level 11 it returns c.Emoji unchanged.
+// selectors. The first choice is the form with which the actor has already reacted. The second choice is a form that
+// the message already has. Below format level 11 spelling returns c.Emoji unchanged.
 func (c *React) spelling(t *txn, conv *conversation, m *Message) string {
 	all := m.spellingsOf(c.Emoji)
 	if len(all) == 0 || !t.AtLevel(11) {
@@ -101,8 +101,9 @@ func (c *React) spelling(t *txn, conv *conversation, m *Message) string {
 	return all[0]
 }
 
-// spellingsOf returns the message's reactions that equal an emoji apart from variation selectors,
-// an exact match first. Only a message from before format level 11 can have several.
+// spellingsOf returns the forms of an emoji that occur in the message's reactions. Forms differ only in variation
+// selectors. An exact match comes first. Only a message from before format level 11 can have several forms of one
+// emoji.
 func (m *Message) spellingsOf(emoji string) (all []string) {
 	if m.More == nil {
 		return nil

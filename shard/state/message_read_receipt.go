@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Tally is the number of users who have read a message that requests receipts. A change of it is sent only to the
-// message's sender. It is not a log entry, because entries go to all members: 2,000 readers in a group of 10,000 would
-// cause 20 million deliveries.
+// Tally is the number of users who have read a message that requests receipts. A changed tally is sent only to the
+// message's sender. The change is not recorded as a log entry, because entries go to all members: 2,000 readers in a
+// group of 10,000 would cause 20 million deliveries.
 type Tally struct {
 	Log      LogKey
 	From     wire.UserID // the message's sender, who is the only user notified

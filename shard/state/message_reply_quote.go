@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A quote is a copy of part of a message, so that showing a reply needs no second read. The quoted message has an index
-// of the replies that quote it. Their quotes are removed when it is recalled, deleted or replaced, or expires.
+// A quote is a copy of part of a message. It is stored in the reply, so that the reply can be shown without reading the
+// quoted message. The quoted message has an index of the replies that quote it. When the quoted message is recalled,
+// deleted or replaced, or expires, the quotes are removed from those replies.
 
 // maxQuotes limits how many replies can quote one message.
 const maxQuotes = 1000
@@ -57,9 +58,9 @@ func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 	return replies
 }
 
-// dropQuotesOnEditorChange removes the quotes of a message if a different user edits it than the one in
-// [MessageMore.Editor]. The quotes may contain the previous editor's text, which would then be attributed to somebody
-// else.
+// dropQuotesOnEditorChange is called before a message is edited. It removes the quotes of the message if
+// [MessageMore.Editor] names a previous editor other than the actor. The quotes might contain the previous editor's
+// text, and after the edit that text would be attributed to somebody else.
 func dropQuotesOnEditorChange(t *txn, c *conversation, m *Message) {
 	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(notificationsLevel) {
 		return

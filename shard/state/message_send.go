@@ -20,8 +20,8 @@ type SendMessage struct {
 	Targets      []wire.UserID // only for these members; at most 100
 	Receipt      bool          // the sender requests delivery and read receipts
 
-	// ID replaces the generated message id, so that a message sent to several conversations can have the same id in all
-	// of them. Only the app may set it.
+	// ID replaces the generated message id, so that a message that is sent to several conversations can have the same
+	// id in all of them. Only the app is allowed to set ID.
 	ID wire.MessageID
 
 	Push []byte // see [Message.Push]
@@ -56,8 +56,9 @@ func (m *SendMore) fields(f *fieldCodec) {
 func (*SendMessage) Kind() kernel.Kind { return kindSendMessage }
 
 // Bundles implements [kernel.Bundler], which lets consecutive sends append to a row that is not written yet (a
-// [kernel.Bundle]). That is safe because a send never reads such a row: it reads the rows that correct a user's unread
-// count only if their sum is not cached.
+// [kernel.Bundle]). Such a row is invisible to reads, so a send must never need to read one. A send does read the rows
+// that correct a user's unread count, but only if their sum is not cached. While one of those rows is unwritten, the
+// sum is always cached.
 func (*SendMessage) Bundles() {}
 
 func (c *SendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaySpeak returns an error if the user may not currently send to the conversation. It applies the permission checks of
-// [SendMessage] without storing anything, for example for a transient message.
+// MaySpeak returns an error if the user is not currently allowed to send to the conversation. It applies the permission
+// checks of [SendMessage] without storing anything. Callers use it, for example, for a transient message, which is not
+// stored.
 func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.UserID) error {
 	v, err := s.View()
 	if err != nil {
@@ -73,8 +74,8 @@ func (c *conversation) checkSpeaker(actor wire.UserID, m *Member, now int64) ker
 	}
 }
 
-// orBanned returns Banned if the user is banned. Otherwise it returns its parameter refusal. It is for users without a
-// member row, for whom a ban is the most informative refusal.
+// orBanned returns Banned if the user is banned. Otherwise it returns the given refusal unchanged. Call it for users
+// without a member row: if such a user is banned, Banned is the most informative refusal.
 func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel.Refusal) kernel.Refusal {
 	if user != "" && c.banned(r, user) {
 		return kernel.Banned
@@ -82,8 +83,8 @@ func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel
 	return refusal
 }
 
-// findMessageToAnnotate finds a message for a reaction, vote or extension, or returns a refusal. Read-only members may
-// annotate messages, but muted users may not.
+// findMessageToAnnotate finds the message that is the target of a reaction, vote or extension, or returns a refusal.
+// Read-only members are allowed to annotate messages in these ways, but muted users are not.
 func findMessageToAnnotate(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
 	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.None {

@@ -7,17 +7,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxSlowMillis is the longest interval of slow mode, in which a user must wait that long between two messages.
+// maxSlowMillis is the longest interval that slow mode can have. In slow mode, a user must wait for the configured
+// interval between two messages.
 const maxSlowMillis = dayMillis
 
-// lastSent is when a user last sent a message under slow mode. It outlives the membership, so
-// that leaving and joining again does not end the wait.
+// lastSent is the row that records when a user last sent a message under slow mode. The row outlives the membership, so
+// that leaving and joining again does not end the user's wait.
 type lastSent struct{ Millis int64 }
 
 func (l *lastSent) fields(f *fieldCodec) { f.values(&l.Millis) }
 
-// enforceSlowMode refuses a message that comes too soon after the actor's last one. Otherwise it records the time, so
-// it must be the last check of a send. The app (an empty actor), the owner and managers are exempt.
+// enforceSlowMode refuses a message that comes too soon after the actor's previous message. The app (an empty actor),
+// the owner and managers are exempt. If the message is allowed, enforceSlowMode records the time of sending. It must
+// therefore be the last check of a send, or a message that a later check refuses would still start a new wait.
 func (c *conversation) enforceSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	policy := &c.info.Policy
 	if policy.Charter == nil || policy.Charter.SlowMillis == 0 || actor == "" {

@@ -7,12 +7,13 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// ShownTime is the send time that Quorate's own protocol shows. It never changes. It may be earlier than that of the
-// previous message, which is harmless because those clients order messages by sequence number.
+// ShownTime is the send time that Quorate's own protocol shows. It never changes. It can be earlier than the previous
+// message's ShownTime. That is harmless, because clients of this protocol order messages by sequence number.
 func (m *Message) ShownTime() int64 { return cmp.Or(m.Accepted, m.Sent()) }
 
-// Arrived is the best known time at which the message entered its conversation. It differs from Timestamp only after a
-// clock was ahead. The lifetime of a disappearing message starts at this time, and chat lists are sorted by it.
+// Arrived is the best known time at which the message entered its conversation. It differs from Timestamp only if a
+// clock has been ahead. The lifetime of a disappearing message starts at the arrival time, and chat lists are sorted by
+// arrival time.
 func (m *Message) Arrived() int64 { return cmp.Or(m.Redated, m.Accepted, m.Timestamp) }
 
 // assignTimes sets a new message's Timestamp and Accepted. Timestamps never decrease within a conversation.

@@ -34,7 +34,8 @@ func (c *Carried) checkTimed(at int64) kernel.Result {
 }
 
 // startTimers sets the timers that delete a new message and close its poll. If the conversation has a lifetime for
-// messages, it first caps the message's lifetime at that value.
+// messages, startTimers first caps the message's own lifetime at that value. A message without a lifetime gets the
+// conversation's.
 func (c *conversation) startTimers(t *txn, m *Message) {
 	if limit := c.info.Policy.DisappearMillis; limit != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > limit) {
 		more := m.changeMore()
@@ -49,9 +50,9 @@ func (c *conversation) startTimers(t *txn, m *Message) {
 	}
 }
 
-// sweepMessage handles a timer set by startTimers. It checks the message itself before acting, because the timer may be
-// for another message. That happens when a backup is restored over an existing conversation: the backup's timers are
-// written, but its messages are not.
+// sweepMessage handles a timer that startTimers has set. Before acting, it checks that the stored message is really
+// due, because the timer might have been set for a different message with the same sequence number. That happens when a
+// backup is restored over an existing conversation: the backup's timers are written, but the backup's messages are not.
 func sweepMessage(t *txn, w kernel.Timer) kernel.Refusal {
 	s, _, err := kernel.SplitKey(w.Row)
 	if err != nil {

@@ -6,15 +6,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file has the rules for who is notified. docs/guides/notifications.md shows them as a table. Chat lists, threads,
-// mentions, calls and push notifications all call [decide]. The exceptions are a conversation's own unread count and
-// its index of mentions, which are maintained incrementally. TestCountsEqualVerdicts checks that they agree with
-// decide.
+// This file has the rules for who is notified. docs/guides/notifications.md shows the rules as a table. The code for
+// chat lists, threads, mentions, calls and push notifications all uses [decide]. Two things are instead maintained
+// incrementally: a conversation's own unread count, and its index of mentions. TestCountsEqualVerdicts checks that both
+// agree with decide.
 
 // notificationsLevel is the format level from which apply writes the data that these rules need.
 const notificationsLevel = 18
 
-// chatSettingsLevel is the format level of [Muting], the archive, and drafts that put a chat into the list.
+// chatSettingsLevel is the format level that added [Muting], archived chats, and drafts that put a chat into the user's
+// chat list.
 const chatSettingsLevel = 22
 
 // verdict describes how a message or a call affects one member.
@@ -22,7 +23,7 @@ type verdict struct {
 	visible   bool
 	unread    bool // it counts as unread in its conversation or, for a reply, in its thread
 	mentioned bool // it is unread, and mentions the member or everyone
-	pushed    bool // their devices should show a notification
+	pushed    bool // the member's devices should show a notification
 	silenced  bool // it would be pushed if notifications were not muted. The app's webhook may force the push
 	ringing   bool // it is a call that rings for the member
 }
@@ -33,9 +34,9 @@ type notifiable struct {
 	call    *Call
 }
 
-// recipientState is the input of the rules for one member. The fields user and cursor are required. Any other field
-// suppresses nothing if it is left zero. So a caller that omits fields may get a verdict with too many flags set, but
-// never with too few.
+// recipientState is the input of [decide] for one member. The fields user and cursor are required. The other fields can
+// be left zero, and then suppress no notification. So a caller that omits those fields might get a verdict with too
+// many flags set, but never a verdict with too few.
 type recipientState struct {
 	user wire.UserID
 
@@ -80,8 +81,8 @@ func (m *Message) mentions(user wire.UserID) bool {
 	return m.MentionAll || slices.Contains(m.Mentions, user)
 }
 
-// ofMessage returns the verdict on a message, without pushed and silenced. The result push is true if the message would
-// be pushed before the member's notification settings are applied.
+// ofMessage returns the verdict on a message, with the fields pushed and silenced left unset. The result push is true
+// if the message would be pushed, ignoring the member's notification settings.
 func (s *recipientState) ofMessage(m *Message) (v verdict, push bool) {
 	v.visible = m.Seq > s.after && !s.hidden && m.visibleTo(s.user)
 	if !v.visible || !s.isAddressedBy(m) {
@@ -108,7 +109,8 @@ func (s *recipientState) ofCall(c *Call) (v verdict, push bool) {
 	return v, v.ringing && !c.OnlineOnly && !c.NoPush
 }
 
-// addressees returns the only members whom a message can notify, or nil for all. Its sender may be among them.
+// addressees returns the only members whom a message can notify, or nil if it can notify all members. The list might
+// include the message's sender.
 func (m *Message) addressees() []wire.UserID {
 	if m.Is(TraitMissed) {
 		return m.More.Missed
@@ -127,9 +129,9 @@ func (m *Message) isPushable() bool {
 // MayPush reports whether the entry can cause a push notification for anybody.
 func (e *Entry) MayPush() bool { return e.CompletesMessage() && e.Message.isPushable() }
 
-// MayPushTo reports whether a message can cause a push notification for a member, assuming that they follow its thread
-// and have not read it. The result quiet means that the push is sent only if the app's webhook forces it.
-// [Chats.StillUnread] makes the final decision.
+// MayPushTo reports whether a message can cause a push notification for a member. It assumes that the member follows
+// the message's thread and has not read the message. The result quiet means that the notification is sent only if the
+// app's webhook forces it. [Chats.StillUnread] makes the final decision.
 func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 	s := member.recipientState()
 	s.cursor.Following = true
@@ -146,8 +148,8 @@ func (m *Member) recipientState() recipientState {
 	}
 }
 
-// onArrival returns the verdict on a new message for a user with this cursor. It ignores the user's settings, so it may
-// have too many flags set.
+// onArrival returns the verdict on a new message for a user with this cursor. It ignores the user's settings, so the
+// verdict might have too many flags set.
 func onArrival(m *Message, user wire.UserID, cursor ThreadCursor) verdict {
 	return decide(notifiable{message: m}, &recipientState{user: user, cursor: cursor})
 }

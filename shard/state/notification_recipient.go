@@ -5,15 +5,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// recipient loads from the store what [decide] needs to determine whether a message is visible, unread or pushed for
-// one member (its verdict). Its methods read rows, so they must not be called from the callback of a scan.
+// recipient loads the inputs of [decide] for one member from the store. The result of decide, the verdict, says whether
+// a message is visible, unread or pushed for that member. The methods of recipient read rows, so they must not be
+// called from the callback of a scan.
 type recipient struct {
 	r      kernel.Reader
 	c      *conversation
 	member Member // for the app, and in a conversation that stores no members, only User is set
 }
 
-// recipient returns a recipient for the user. The caller must have checked their access to the conversation.
+// recipient returns a recipient for the user. The caller must have checked the user's access to the conversation.
 func (c *conversation) recipient(r kernel.Reader, user wire.UserID) *recipient {
 	rcpt := &recipient{r: r, c: c}
 	if t, ok := r.(*txn); ok {
@@ -25,7 +26,7 @@ func (c *conversation) recipient(r kernel.Reader, user wire.UserID) *recipient {
 	return rcpt
 }
 
-// cursor returns the member's cursor in the conversation itself.
+// cursor returns the member's cursor in the conversation itself, as opposed to a cursor in one of its threads.
 func (rcpt *recipient) cursor() ThreadCursor {
 	row := loadCursor(rcpt.r, rcpt.c.scope, rcpt.member.User)
 	return ThreadCursor{Following: true, Read: row.Read, ReadAt: row.ReadAt}
@@ -55,8 +56,9 @@ func (rcpt *recipient) recipientState(m *Message, cursor ThreadCursor) recipient
 	return s
 }
 
-// verdict returns the verdict on a message. cursor is the member's cursor in the message's thread, or else in the
-// conversation. For a push notification, use [recipient.pushVerdict].
+// verdict returns the verdict on a message. If the message is a reply in a thread, cursor must be the member's cursor
+// in that thread. Otherwise it must be the member's cursor in the conversation. For a push notification, use
+// [recipient.pushVerdict].
 func (rcpt *recipient) verdict(m *Message, cursor ThreadCursor) verdict {
 	s := rcpt.recipientState(m, cursor)
 	return decide(notifiable{message: m}, &s)
@@ -92,7 +94,8 @@ func (c *conversation) isBarred(r kernel.Reader, sender wire.UserID) bool {
 }
 
 // threadAnchor returns the message that represents a thread for the member. That is the thread's root (its first
-// message) if they can read it, or else the newest reply that they can read. It returns nil if they can read neither.
+// message) if the member can read the root. Otherwise it is the newest reply that the member can read. The result is
+// nil if the member can read neither the root nor a reply.
 func (rcpt *recipient) threadAnchor(root wire.Seq) *Message {
 	if m := loadMessage(rcpt.r, rcpt.c.scope, root); m != nil && rcpt.verdict(m, ThreadCursor{}).visible {
 		return m
@@ -110,7 +113,8 @@ func (rcpt *recipient) newestReply(root wire.Seq) *Message {
 	return nil
 }
 
-// replyIn returns the newest readable reply of a thread whose root the member cannot read, or nil.
+// replyIn returns the newest reply in a thread that the member can read. It returns nil if there is no such reply, or
+// if the member can read the thread's root.
 func (rcpt *recipient) replyIn(thread wire.MessageID) *Message {
 	if root := rcpt.c.rootSeq(rcpt.r, thread); root != 0 {
 		if m := rcpt.threadAnchor(root); m != nil && m.Is(TraitThreadReply) && m.More.Thread == thread {

@@ -8,9 +8,9 @@ import (
 
 // Options tune a State. The zero value is ready to use.
 type Options struct {
-	// Applied is called for each Raft entry. It gets the changes that must be pushed to clients or that background jobs
-	// act on. It runs on the goroutine of Apply, after the changes have become readable. It must not block or retain
-	// the messages: see [Applied]. Default: none.
+	// Applied is called for each Raft entry. Its argument lists the changes that must be pushed to clients or that
+	// background jobs act on. The callback runs on the goroutine of Apply, after the changes have become readable. It
+	// must not block, and it must not retain the messages: see [Applied]. Default: none.
 	Applied func(Applied)
 
 	// Invalidate is called when stored messages change, before any query can see the change. It is not called for new
@@ -18,8 +18,8 @@ type Options struct {
 	Invalidate func(Invalidation)
 
 	// ScrubAt is called with a snapshot of a slot's rows right after a Scrub command, which starts a comparison of the
-	// replicas. It runs on the goroutine of Apply, and must not block. It must close the snapshot soon, because an open
-	// one keeps the store from deleting old files. Default: scrubs do nothing.
+	// replicas. The callback runs on the goroutine of Apply, and must not block. It must close the snapshot soon,
+	// because an open snapshot keeps the store from deleting old files. Default: scrubs do nothing.
 	ScrubAt func(*kernel.Scrub)
 
 	// Conversations, Members and Tokens limit how many decoded rows Apply caches. Tokens is for the stored responses of
@@ -28,7 +28,7 @@ type Options struct {
 	Conversations, Members, Tokens int
 
 	// Packed caches encoded rows, and Keys detects keys that do not exist. Both serve reads without accessing the
-	// store. The shards of a node share them. Default: none.
+	// store. All shards of a node share the same Packed and Keys. Default: none.
 	Packed *kernel.PackedCache
 	Keys   *kernel.KeyFilter
 
@@ -39,8 +39,8 @@ type Options struct {
 	// Raft entries. Default 64 KiB.
 	BatchBytes int
 
-	// Waiting limits the outbox, which holds changes until they are delivered to other slots. It is the most
-	// undelivered rows for each block of 256 target slots. Default 100,000.
+	// Waiting limits the outbox, which holds changes until they are delivered to other slots. Waiting is the maximum
+	// number of undelivered rows for each block of 256 target slots. Default 100,000.
 	Waiting int
 
 	// Logger receives the state's log messages. Default: nothing is logged.

@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The kinds of outbox rows. A command can write only to its own shard, so it stores a change for another slot as an
-// outbox row, which the leader delivers later. A row's version lets the target ignore duplicate and outdated rows.
+// The kinds of outbox rows. A command can write only to its own shard, and another slot might be in another shard. So a
+// command stores a change for another slot as an outbox row, which the leader delivers later. A row's version lets the
+// target ignore duplicate and outdated rows.
 //
 // Each comment names the source and the target. The numbers are on disk: never renumber or reuse one.
 const (
@@ -25,14 +26,14 @@ const (
 	OutboxScheduled  kernel.OutboxKind = 15 // conversation to user: their scheduled messages have changed
 )
 
-// noteVersion is the row that holds the version of a conversation's last note. A note is an outbox row without a log
-// entry, so it has no offset to use as its version.
+// noteVersion is the row that holds the version of a conversation's last note. A note is an outbox row that has no
+// corresponding log entry. Unlike a membership change, a note therefore cannot use an entry's offset as its version.
 type noteVersion struct{ Last uint64 }
 
 func (n *noteVersion) fields(f *fieldCodec) { f.values(&n.Last) }
 
-// nextNoteVersion returns a version higher than all earlier ones. It is based on the time, so it does not decrease if
-// the row is lost or erased.
+// nextNoteVersion returns a version that is higher than all of the conversation's earlier note versions. Versions are
+// based on the time, so they do not decrease even if the noteVersion row is lost or erased.
 func nextNoteVersion(t *txn, s kernel.Scope) uint64 {
 	var n noteVersion
 	key := s.Key(nil, tableNotes)
@@ -51,8 +52,8 @@ func enqueueNote(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.Outbox
 	})
 }
 
-// membershipChange is a change that a conversation sends to a user's slot. Its version is the offset of the entry that
-// caused it, so a later change of the same member has a higher version.
+// membershipChange is a change that a conversation sends to a user's slot. The change's version is the offset of the
+// log entry that recorded the change, so a later change of the same member has a higher version.
 type membershipChange struct {
 	user   wire.UserID
 	member bool        // true: joined at offset; false: left at offset

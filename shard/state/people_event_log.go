@@ -20,8 +20,8 @@ const (
 )
 
 // peopleLog identifies the log of an app's people events in one slot. People events report what users do outside of
-// messages, such as signing in or becoming friends: see package peopleevent. The log keeps each event until it is
-// delivered to the app's webhook. A periodic timer (a sweep) then deletes it.
+// messages, such as signing in or becoming friends: see package peopleevent. The log keeps each event until the event
+// is delivered to the app's webhook. A periodic timer (a sweep) deletes the delivered events.
 type peopleLog struct {
 	slot wire.Slot
 	app  wire.AppID
@@ -35,7 +35,7 @@ func (l peopleLog) eventKey(offset wire.Offset) []byte {
 	return binary.BigEndian.AppendUint64(l.key(tablePeopleEvent), uint64(offset))
 }
 
-// scan calls f with the events in (after, upto], until it returns false.
+// scan calls f with the events in (after, upto], until f returns false.
 func (l peopleLog) scan(r kernel.Reader, after, upto wire.Offset, f func(wire.Offset, *peopleEventRow) bool) {
 	if after >= upto {
 		return
@@ -49,13 +49,13 @@ func (l peopleLog) scan(r kernel.Reader, after, upto wire.Offset, f func(wire.Of
 // peopleLogHead is the row that holds a log's last offset.
 type peopleLogHead struct {
 	Last  wire.Offset
-	Timed bool // a sweep timer is set, and the log may have events
+	Timed bool // a sweep timer is set, and the log might have events
 }
 
 func (h *peopleLogHead) fields(f *fieldCodec) { f.values(&h.Last, &h.Timed) }
 
 type peopleEventRow struct {
-	Index uint64 // of the Raft entry that recorded the event; the cursor of event delivery is compared with it
+	Index uint64 // the Raft index at which the event was recorded; the sweep compares it with the delivery cursor
 	Stamp int64
 	Event []byte // see [peopleevent.Event.Append]
 }

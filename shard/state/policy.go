@@ -19,8 +19,8 @@ const (
 	WhoAnyone  Who = 4 // any user of the app
 )
 
-// Policy configures one conversation. It is stored with the conversation, so a later change to a preset affects only
-// new conversations.
+// Policy configures one conversation. Each conversation stores its own copy, which starts from a [Preset]. So a later
+// change to a preset affects only new conversations.
 type Policy struct {
 	Preset  Preset
 	Members bool // members are stored; otherwise anyone can enter, and sessions determine who is present
@@ -38,7 +38,7 @@ type Policy struct {
 	Block   Who // ban users
 	Recall  Who // recall other users' messages
 
-	Ranked     bool // removing, muting or banning a member needs a higher role than theirs
+	Ranked     bool // to remove, mute or ban a member, a user must outrank that member
 	OwnerStays bool // once roles were assigned, the owner cannot leave, be removed, or transfer ownership
 
 	Limits
@@ -106,8 +106,8 @@ const policyWho1 = 6
 //
 //	| preset (1 byte) | flags | who: join, invite, remove, speak, change, manage, block, recall (8 bytes) | member limit | receipts | retention | ttl |
 //
-// Version 1 of that row omits Block and Recall, which are then decoded as equal to Manage. It also omits two flags:
-// Ranked is decoded as true, and OwnerStays as false.
+// Version 1 of that row omits Block and Recall. When such a row is decoded, both are set to the value of Manage.
+// Version 1 also omits two flags: Ranked is decoded as true, and OwnerStays as false.
 func appendPolicy(b []byte, p *Policy, version byte) []byte {
 	var flags uint64
 	for _, f := range p.flags() {

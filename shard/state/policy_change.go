@@ -185,7 +185,8 @@ func changedRoles(old, changes []NamedRole) []NamedRole {
 }
 
 // SetPolicy changes a conversation's policy. It needs [MayConfigure]. If the change sets only Join, [MayApprove] is
-// enough, unless only the app has MayConfigure. The conversation's topics get the same change.
+// enough, unless only the app has MayConfigure. The conversation's topics get the same change, unless the change sets
+// only Join.
 type SetPolicy struct {
 	Conversation wire.ConversationID
 	Change       PolicyChange

@@ -12,8 +12,8 @@ const (
 	ExposureFull Exposure = iota
 	// ExposureListed means that any query finds the conversation, but not its members.
 	ExposureListed
-	// ExposureUnlisted means that only a query by id finds the conversation, without its members. Anybody who has the
-	// id can join.
+	// ExposureUnlisted means that only a query by id finds the conversation, and that the result omits its members.
+	// Anybody who has the id can join.
 	ExposureUnlisted
 	// ExposurePrivate means that no query finds the conversation.
 	ExposurePrivate

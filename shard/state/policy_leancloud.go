@@ -12,8 +12,8 @@ const (
 	rulesEnd    Rules = 3
 )
 
-// withRules returns the policy with the rules applied. Any rules other than [RulesPreset] keep messages indefinitely.
-// That is their only effect on system and temporary conversations, which the app manages.
+// withRules returns the policy with the rules applied. Under any rules other than [RulesPreset], messages are kept
+// indefinitely. The rules change nothing else in system and temporary conversations, which the app manages.
 func (p Policy) withRules(r Rules) Policy {
 	if r == RulesPreset {
 		return p

@@ -4,9 +4,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The values of Changed in an [EntryPolicy] that turns [Policy.Notices] on or off. That flag decides whether members
-// are notified of joins, leaves and bans. The entry has the new value because the nodes that serve clients cache the
-// flag.
+// The values of Changed in an [EntryPolicy] that turns [Policy.Notices] on or off. Notices decides whether members are
+// notified of joins, leaves and bans. The nodes that serve clients cache Notices, and the entry carries the new value
+// so that they can update their caches.
 const noticesOn, noticesOff = `{"hide_member_changes":false}`, `{"hide_member_changes":true}`
 
 // switchNotices updates [Policy.Notices] after a change of [FeatureHideMemberChanges].

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Permission is an action that a policy restricts to certain roles. Its numbers are stored on disk. Those up to
-// MayMentionAll match the protocol's.
+// Permission is an action that a policy restricts to certain roles. Its numeric values are stored on disk. The values
+// up to MayMentionAll match the protocol's.
 type Permission uint8
 
 // The permissions. A custom role can grant those up to MayMentionAll.
@@ -63,8 +63,8 @@ type Charter struct {
 	SlowMillis int64 `json:",omitempty"`
 }
 
-// NamedRole is a custom role. A member has it if their [MemberMore.Title] equals its Name. It grants permissions in
-// addition to those of the member's rank.
+// NamedRole is a custom role. A member has the role if their [MemberMore.Title] equals the role's Name. The role grants
+// permissions in addition to the permissions of the member's rank.
 type NamedRole struct {
 	Name   string
 	Grants uint32 // bit n: permission n
@@ -153,9 +153,10 @@ func (p *Policy) permits(m *Member, may Permission) bool {
 	return who != WhoApp && m.Role >= who.minRole() || p.grants(m, may)
 }
 
-// may returns a refusal if the actor lacks a permission. The app (an empty actor) has every permission. If the
-// conversation stores no members, may also refuses banned users: always from format level 11, and before that only with
-// a charter.
+// may returns a refusal if the actor lacks a permission. The app (an empty actor) has every permission.
+//
+// If the conversation stores no members, the method also refuses banned users. Below format level 11 it does so only if
+// the conversation has a [Charter].
 func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Refusal {
 	p := &c.info.Policy
 	r := c.checkRole(t, actor, p.Who(may))

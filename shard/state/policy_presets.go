@@ -1,8 +1,8 @@
 package state
 
 // Template identifies the predefined policy that a conversation was created with. Templates are a finer classification
-// than [Preset]: each one is based on PresetBasic or PresetRoom. The numbers are stored on disk and match the
-// protocol's.
+// than [Preset]: each template is based on PresetBasic or PresetRoom. The numeric values are stored on disk and match
+// the protocol's.
 type Template uint8
 
 // The templates.
@@ -67,7 +67,8 @@ const (
 	PresetTemporary Preset = 4 // few members and a time to live
 )
 
-// systemMemberLimit is stored in the policy of system conversations; see [roster.memberLimit].
+// systemMemberLimit is the member limit that is stored in the policy of system conversations. It is not always
+// enforced: see [roster.memberLimit].
 const systemMemberLimit = 100_000
 
 // NewPolicy returns the policy of a preset, or false if the preset is unknown. The time to live is the preset's

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// closeRefused closes a view (a snapshot of the store) and returns the refusal. If reading the view failed, it returns
-// that error instead.
+// closeRefused closes a view (a snapshot of the store) and returns the refusal. If reading from the view has failed,
+// closeRefused returns the read error instead.
 func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 	if err := v.Close(); err != nil {
 		return err
@@ -19,8 +19,8 @@ func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 // Groups has the queries about a conversation's members, invites, join requests, bans and topics.
 type Groups struct{ *source }
 
-// Paging selects up to Limit users whose ids are greater than the field After. If that is empty, the page starts at the
-// first user.
+// Paging selects up to Limit users whose ids are greater than After. If After is empty, the page starts at the first
+// user.
 type Paging struct {
 	After wire.UserID
 	Limit int
@@ -34,8 +34,8 @@ func appendToPage[T any](page *[]T, more *bool, p Paging, item T) bool {
 	return !*more
 }
 
-// Queries is the read side of a [State]. Each query reads a consistent snapshot at one applied index. It is safe for
-// concurrent use.
+// Queries is the read side of a [State]. Each query reads a consistent snapshot at one applied index. Queries is safe
+// for concurrent use.
 type Queries struct {
 	*source
 	Listings
@@ -63,8 +63,9 @@ func newQueries(rows *kernel.Source, cache *runCache) Queries {
 	return Queries{source: s, Listings: Listings{s}}
 }
 
-// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts at the app's key prefix
-// followed by startSuffix. The key and the value are valid until f uses the view.
+// eachInTable calls f with an app's rows of one table, slot by slot. In each slot the scan starts at the key that
+// consists of the app's prefix and startSuffix. The key and the value that f receives become invalid as soon as f reads
+// from v.
 func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, startSuffix []byte, f func(key, value []byte)) {
 	var at, prefix []byte
 	slot := s.Slots().First

@@ -19,7 +19,7 @@ type AppMessagesQuery struct {
 	From, Upto  int64             // milliseconds since 1970, both included; Upto 0: to the end
 	After       *AppMessagesPlace // where the last page ended; nil: from the beginning
 	NewestFirst bool
-	Limit       int // messages; 0: 100, at most 1000. It is exceeded to keep messages with the same timestamp and id on one page
+	Limit       int // messages; 0: 100, at most 1000. A page exceeds the limit to keep messages with the same timestamp and id together
 }
 
 // AppMessagesPlace is a position in the order of an app's messages. Copies of one message in several conversations can
@@ -44,17 +44,18 @@ type AppMessage struct {
 // AppMessagesPage is the result of an [AppMessagesQuery], in the requested order.
 type AppMessagesPage struct {
 	Messages []AppMessage
-	More     bool             // there may be more, after Next
+	More     bool             // there might be more messages after Next
 	Next     AppMessagesPlace // with More: the After of the next page
 
-	// Final is the shard's time, which is the time of its last Raft entry. No message older than Final can still
-	// arrive, but newer ones can. To advance it in an idle shard, propose the command that [Pass] returns.
+	// Final is the shard's time, which is the time of the shard's last Raft entry. All messages that are older than
+	// Final have already arrived. Messages with later timestamps can still arrive. To advance Final in an idle shard,
+	// propose the command that [Pass] returns.
 	Final int64
 	Slot  wire.Slot // the shard's first slot
 }
 
-// Pass returns a no-op command that only advances a shard's time. That time comes from the last Raft entry, so it
-// stands still in an idle shard. The slot can be any slot of the shard.
+// Pass returns a no-op command that only advances a shard's time. A shard's time is the time of its last Raft entry, so
+// in an idle shard the time stands still. The slot can be any slot of the shard.
 func Pass(slot wire.Slot) kernel.Command {
 	return &kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: kernel.AppendTable(nil, slot, kernel.TableRecord)}}} // no such timer exists, so the sweep does nothing
 }
@@ -200,8 +201,8 @@ func (p *appPage) nextDay(from, upto int64) (day int64, ok bool) {
 	return day, ok
 }
 
-// daySlots returns the slots in which the app has messages. Finding them takes a seek for each slot
-// of the shard, so a page does it once.
+// daySlots returns the slots in which the app has messages. Finding them takes a seek for each slot of the shard, so
+// the result is cached for the rest of the page.
 func (p *appPage) daySlots() []wire.Slot {
 	if p.slots != nil {
 		return p.slots

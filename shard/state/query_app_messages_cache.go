@@ -11,16 +11,17 @@ import (
 )
 
 // Messages are stored by conversation, so finding an app's next message by time means scanning all conversations that
-// were active on that day. One such scan serves many pages: its result is cached as a run, a sorted list of message
-// positions.
+// were active on that message's day. One such scan serves many pages: the scan's result is cached as a run, a sorted
+// list of message positions.
 //
-// Only positions older than the shard's time (the time of its last Raft entry) are cached. New messages cannot appear
-// there, so a run stays valid. A message in a run may have been edited or deleted since, so each page reads the
-// messages again.
+// Only positions that are older than the shard's time (the time of its last Raft entry) are cached. No new message can
+// appear among those positions, so a run stays valid. A message might be edited or deleted after its run was built, so
+// each page reads the messages themselves from the store.
 
 const (
-	// Building a run takes one seek for each conversation that was active on the day. The run's length is that number
-	// of conversations, clamped to these bounds. So each message costs about one seek.
+	// minRun and maxRun bound the length of a run. Building a run takes one seek for each conversation that was active
+	// on the day. The run holds up to as many messages as there are such conversations, clamped to these bounds. So the
+	// cost is about one seek for each message.
 	minRun = 5_000
 	maxRun = 50_000
 	// maxRuns is how many runs a shard caches. Each position takes about 100 bytes.
@@ -91,8 +92,8 @@ type runCache struct {
 	generation uint64 // incremented by clear
 }
 
-// clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore, or
-// when the shard's time is set back. Runs that are being built at this moment will not be cached either.
+// clear drops all runs. It must be called whenever messages can appear in cached time ranges: after an import, after a
+// restore, and when the shard's time is set back. Runs that are being built during the call will not be cached either.
 func (c *runCache) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -258,17 +259,18 @@ func (rb *runBuilder) reader(id wire.ConversationID) func(key, value []byte) boo
 	}
 }
 
-// prune sorts the positions and keeps the first rb.limit of them, plus any that equal the last one kept.
+// prune sorts the run's messages and keeps the first rb.limit of them. It also keeps any further messages that have the
+// same position as the last of those.
 func (rb *runBuilder) prune() {
 	slices.SortFunc(rb.places, func(a, b messageRef) int {
 		if order := rb.compare(a.place, b.place); order != 0 {
 			return order
 		}
-		copies := cmp.Compare(rb.conversations[a.conversation], rb.conversations[b.conversation])
+		byConversation := cmp.Compare(rb.conversations[a.conversation], rb.conversations[b.conversation])
 		if rb.newestFirst {
-			return -copies
+			return -byConversation
 		}
-		return copies
+		return byConversation
 	})
 	n := rb.limit
 	if len(rb.places) <= n {

@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	auditScanRows  = 5000      // the most rows that one page scans in each class (each category of entries has its own key range)
+	auditScanRows  = 5000      // the most rows that one page scans in each class (a category of entries, with its own key range)
 	auditPageBytes = 128 << 10 // the most bytes that the Target fields of one page may have
 )
 
@@ -18,7 +18,7 @@ type AuditRange struct {
 	Limit  int
 }
 
-// AuditPage has entries of the audit log, newest first. More pages may follow even if it is short or empty.
+// AuditPage has entries of the audit log, newest first. More pages can follow even if this page is short or empty.
 type AuditPage struct {
 	Entries []AuditEntry
 	Next    AuditID // the next page's Before; zero at the end

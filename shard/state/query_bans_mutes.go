@@ -58,9 +58,9 @@ type MutedPage struct {
 	More    bool // there are more after the last one
 }
 
-// MutedMembers returns a page of the users who may not send messages now. The page starts after the given user id.
-// Former members are left out. The exception is a topic (a sub-conversation of a community), for which all mutes that
-// were set in that topic are listed.
+// MutedMembers returns a page of the users who are currently muted. The page starts after the given user id. Former
+// members are left out, except in a topic (a sub-conversation of a community). For a topic, the page lists all mutes
+// that were set in that topic.
 func (s *Listings) MutedMembers(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (MutedPage, error) {
 	var page MutedPage
 	note := func(user wire.UserID, until int64) bool {

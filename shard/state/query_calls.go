@@ -9,7 +9,8 @@ import (
 )
 
 const (
-	// maxListedCalls bounds a list of calls, so that it fits into a protocol frame even if all of them are large.
+	// maxListedCalls bounds a list of calls, so that the list fits into a protocol frame even if all of the calls are
+	// large.
 	maxListedCalls = 25
 	// maxCallConversations is the most conversations with ringing calls that are scanned for one user.
 	maxCallConversations = 10_000
@@ -18,8 +19,8 @@ const (
 // Calls has the queries about voice and video calls.
 type Calls struct{ *source }
 
-// readableBy reports whether a member may see a call. They may if they take part in it, or if they may read the part of
-// the conversation's log in which it began.
+// readableBy reports whether a member is allowed to see a call. The member must take part in the call, or have access
+// to the part of the conversation's log in which the call began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
 	return c != nil && decide(notifiable{call: c}, &recipientState{user: user, first: a.First}).visible
 }
@@ -62,7 +63,7 @@ func NewestCalls(calls []*Call) []*Call {
 	return calls[:min(len(calls), maxListedCalls)]
 }
 
-// Conversations returns the conversations in which a user may have a ringing call, most recent first.
+// Conversations returns the conversations in which a user might have a ringing call, most recent first.
 func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {
@@ -80,7 +81,8 @@ func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.Conversat
 	return ids[:min(len(ids), maxListedCalls)], v.Close()
 }
 
-// MayJoin refuses a reader who may not join a call's media room, and reports whether they may speak there.
+// MayJoin refuses a reader who is not allowed to join a call's media room. It also reports whether the reader is
+// allowed to speak there.
 func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err error) {
 	err = s.withCall(r, id, func(c conversationView, call *Call) kernel.Refusal {
 		switch {

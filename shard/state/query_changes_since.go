@@ -9,8 +9,8 @@ import (
 )
 
 // LogSince returns the newest non-message entries of a conversation's log, in ascending order. It returns only entries
-// stamped later than sinceMillis. truncated reports whether older ones were left out. An entry about an edit or a
-// recall has the message's current version.
+// that are stamped later than sinceMillis. truncated reports whether the oldest of those entries were left out to fit
+// the page. An entry about an edit or a recall has the message's current version.
 //
 // It does not check access: the caller filters with [Entry.For].
 func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, sinceMillis int64, limit int) (entries []*Entry, truncated bool, err error) {
@@ -32,7 +32,7 @@ func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, sinceMillis 
 }
 
 // UserLogSince returns the newest entries of a user's log that are stamped later than sinceMillis, in ascending order.
-// truncated reports whether older ones were left out.
+// truncated reports whether the oldest of those entries were left out to fit the page.
 func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, sinceMillis int64, limit int) (entries []*Entry, truncated bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -49,9 +49,9 @@ type entryScanner struct {
 	table byte
 }
 
-// each calls f with the entries stamped later than sinceMillis, newest first, until f returns false. It stops at the
-// first entry that is not later. The entries before that one were written earlier, even if a wrong clock gave them
-// later stamps.
+// each calls f with the entries that are stamped later than sinceMillis, newest first, until f returns false. The scan
+// stops at the first entry that is stamped sinceMillis or earlier. All entries that precede that entry in the log were
+// written before it, so they are skipped even if a wrong clock gave them later stamps.
 func (s entryScanner) each(sinceMillis int64, f func(*Entry) bool) {
 	prefix := s.scope.Key(nil, s.table)
 	s.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {

@@ -44,9 +44,9 @@ func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 
 // ChatListQuery selects a user's chats, as stored in the user's own slot.
 //
-// That slot has one row for each chat, which the conversation updates asynchronously. A chat is settled if its row is
-// up to date (see [ChatRow.Settled]). Otherwise it is warm: the conversation is active, and the caller must read the
-// current state from it.
+// That slot has one row for each chat, and the chat's conversation updates the row asynchronously. A chat is settled if
+// its row is up to date (see [ChatRow.Settled]). Otherwise the chat is warm: the conversation is active, and the caller
+// must read the chat's current state from the conversation instead of the row.
 type ChatListQuery struct {
 	Filter ChatFilter
 	Below  []byte                `json:",omitempty"` // return the settled chats after this sort key ([ChatRow.Place]); empty: from the first
@@ -57,8 +57,8 @@ type ChatListQuery struct {
 
 	// InboxOnly leaves out all chats.
 	InboxOnly bool `json:",omitempty"`
-	// Recent makes Filter.Unread also match the chats with a message in the last 10 s, because their stored unread
-	// counts may have missed an update.
+	// Recent makes Filter.Unread also match the chats that had a message in the last 10 s, because the stored unread
+	// counts of those chats might have missed an update.
 	Recent bool `json:",omitempty"`
 	// Remarks requests [ChatRows.Remarks].
 	Remarks bool `json:",omitempty"`
@@ -81,16 +81,17 @@ type ChatRows struct {
 	Labels  Labels
 	Version ListVersion `json:",omitzero"`
 
-	// Resumed reports whether the fields Noted and Edited list all changes since the query's version. It is false if
-	// the changes are unknown or too many.
+	// Resumed reports whether the fields Noted and Edited list all changes since [ChatListQuery.Since]. Resumed is
+	// false if the changes are unknown, or if there are too many to list.
 	Resumed bool      `json:",omitempty"`
 	Noted   []ChatRow `json:",omitempty"` // chats changed only by updates from their conversations
 	Edited  []ChatRow `json:",omitempty"` // chats with other changes
 
 	Inbox InboxPage `json:",omitzero"`
 
-	// Remarks has the user's private names for their contacts, which saves a separate query. It is valid only if
-	// HasRemarks is set. That is false for a user with many contacts, and in a response from an earlier release.
+	// Remarks has the user's private names for their contacts, so that the caller needs no separate query for them.
+	// Remarks is valid only if HasRemarks is set. HasRemarks is false for a user with more than maxRemarkScan contacts,
+	// and in a response from an earlier release.
 	Remarks    map[wire.UserID]string `json:",omitempty"`
 	HasRemarks bool                   `json:",omitempty"`
 }
@@ -134,7 +135,8 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	return out, v.Close()
 }
 
-// maxRemarkScan is the most contacts that List scans for remarks. That costs about half as much as a separate query.
+// maxRemarkScan is the most contacts that List scans for remarks. Scanning that many costs about half as much as a
+// separate query for the remarks.
 const maxRemarkScan = 64
 
 func (out *ChatRows) readRemarks(v *kernel.View, s kernel.Scope) {
@@ -165,9 +167,10 @@ func (d *chatList) version(r kernel.Reader) ListVersion {
 	return ListVersion{Epoch: d.Epoch + uint64(skipped), Offset: skipped + wire.Offset(d.Changes)}
 }
 
-// A client can fetch only the changes of its list if at most maxResumed chats have changed, and the user has at most
-// maxResumeScan chats. An index of changes would avoid the scan, but each message would cost two more writes per
-// member.
+// A client can fetch just the changes to its chat list, instead of the whole list, under two conditions: at most
+// maxResumed chats have changed, and the user has at most maxResumeScan chats. The second limit exists because finding
+// the changes scans all of the user's chats. An index of changes would avoid the scan, but each message would then cost
+// two more writes per member.
 const (
 	maxResumed    = 100
 	maxResumeScan = 20_000

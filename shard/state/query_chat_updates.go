@@ -41,9 +41,10 @@ func (n *MemberNote) Row(app wire.AppID, id wire.ConversationID) kernel.OutboxRo
 	}
 }
 
-// Updates calls emit with the members' updates for each dirty chat, which is one whose change has not reached the
-// members' chat lists yet. emit must not retain the slice. The slice is empty if the conversation is gone or is no
-// longer small. A conversation that is still being restored is skipped.
+// Updates calls emit with the members' updates for each dirty chat. A chat is dirty if it has a change that has not
+// reached the members' chat lists yet. emit must not retain the slice of updates. The slice is empty if the
+// conversation is gone, or is no longer small (see [MaxPushedMembers]). A conversation that is still being restored is
+// skipped.
 func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) error {
 	b := updateBatches.get()
 	defer b.release()
@@ -64,11 +65,11 @@ func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) er
 	return v.Close()
 }
 
-// maxPeeked is the most members that are read in one [kernel.Source.Peek]. A peek is cheaper than a snapshot, but
-// blocks the application of Raft entries. Larger reads open a snapshot (a view).
+// maxPeeked is the most members that are read in one [kernel.Source.Peek]. A peek is cheaper than a snapshot, but no
+// Raft entry can be applied while it runs. Reads of more members open a snapshot (a view).
 const maxPeeked = 64
 
-// updateBatch buffers updates, because they must not be emitted while apply is blocked.
+// updateBatch buffers updates, because they must not be emitted during a peek, while apply is blocked.
 type updateBatch struct {
 	conversation conversation // the conversation that was loaded last
 	cache        messageCache // that conversation's messages
@@ -98,7 +99,7 @@ func (b *updateBatch) addFew(r kernel.Reader, dirty []DirtyChat) []DirtyChat {
 	return nil
 }
 
-// load returns a dirty chat's conversation, or nil. It is valid until the next call.
+// load returns a dirty chat's conversation, or nil. The result is valid until the next call of load.
 func (b *updateBatch) load(r kernel.Reader, d *DirtyChat) *conversation {
 	b.cache = messageCache{Reader: r}
 	return loadConversationInto(&b.conversation, r, conversationScope(d.App, d.Conversation))
@@ -155,15 +156,15 @@ func (c *conversation) appendUpdates(updates []ChatUpdate, r kernel.Reader, d *D
 	return updates
 }
 
-// An update carries no messages if they would exceed these limits. A client's message stream then reads them from the
-// conversation's log.
+// If a change's messages would exceed these limits, the update carries no messages. A client's message stream then
+// reads the messages from the conversation's log.
 const (
 	maxUpdateMessages = 16
 	maxUpdateBytes    = 32 << 10
 )
 
 // messagesSince returns the messages that a dirty chat's change has added, and the log offset after which they begin.
-// If they are unknown or too large, it returns the log's last offset and no messages.
+// If those messages are unknown, too many or too large, it returns the log's last offset and no messages.
 func (c *conversation) messagesSince(r kernel.Reader, d *DirtyChat) (after wire.Offset, messages []*Message) {
 	if d.After == 0 || c.head.seq-d.AfterSeq > maxUpdateMessages {
 		return c.head.offset, nil

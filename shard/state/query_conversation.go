@@ -25,8 +25,8 @@ type ConversationDetail struct {
 	Last    *Message // nil: there is none
 }
 
-// maxDetailMembers bounds the members listed with a conversation. A system
-// conversation may have more: see [Queries.Members].
+// maxDetailMembers bounds the members that are listed with a conversation. A system conversation can have more members
+// than that. Use [Queries.Members] to list them all.
 const maxDetailMembers = 1000
 
 // ConversationDetail returns a conversation with the requested details. It does not check access.
@@ -75,13 +75,14 @@ func (c conversationView) listMembers(d *ConversationDetail, want Detail) {
 }
 
 // EachDetail calls f with each existing conversation of an app in this shard, with the requested details, until f
-// returns false. The order is by slot and then by id. The scan starts behind the conversation afterID, or at the first
+// returns false. The order is by slot and then by id. The scan starts after the conversation afterID, or at the first
 // conversation if afterID is empty.
 func (s *Listings) EachDetail(app wire.AppID, afterID wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
 	return s.each(app, afterID, func(c conversationView) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
 }
 
-// each is like EachDetail, but f reads the details itself. It also visits conversations that are gone.
+// each is like EachDetail, but leaves the reading of details to f. Unlike EachDetail, it also visits conversations that
+// are gone.
 func (s *Listings) each(app wire.AppID, afterID wire.ConversationID, f func(conversationView) bool) error {
 	v, err := s.View()
 	if err != nil {
@@ -147,7 +148,7 @@ func (s *Listings) LastMessage(app wire.AppID, id wire.ConversationID) (*Message
 	return s.LastMessageFor(app, id, "")
 }
 
-// LastMessageFor is LastMessage for a reader.
+// LastMessageFor is like LastMessage, but considers only the messages that the reader is allowed to see.
 func (s *Listings) LastMessageFor(app wire.AppID, id wire.ConversationID, reader wire.UserID) (*Message, error) {
 	v, err := s.View()
 	if err != nil {

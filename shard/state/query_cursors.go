@@ -14,8 +14,9 @@ type Cursor struct {
 	DeliveredStamp int64 // milliseconds
 }
 
-// Cursors returns up to limit of the members' cursors. A member gets only their own cursor, unless the conversation is
-// small enough for receipts (see [Limits.Receipts]). The empty reader is the app, which always gets all cursors.
+// Cursors returns the members' cursors, at most limit of them. A member gets only their own cursor, unless the
+// conversation is small enough for receipts (see [Limits.Receipts]). The empty reader is the app, which always gets all
+// members' cursors.
 func (s *Queries) Cursors(app wire.AppID, id wire.ConversationID, reader wire.UserID, limit int) ([]Cursor, error) {
 	page, _, err := s.CursorsAfter(CursorQuery{App: app, Conversation: id, Reader: reader, Limit: limit})
 	return page, err
@@ -50,7 +51,8 @@ func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, 
 	return page, next, v.Close()
 }
 
-// scanCursors reads one page of cursor rows. It needs no membership check, because leaving deletes a member's row.
+// scanCursors reads one page of cursor rows. It does not have to filter out former members, because a member's cursor
+// row is deleted when they leave.
 func scanCursors(r kernel.Reader, sc kernel.Scope, q *CursorQuery) (page []Cursor, next wire.UserID) {
 	prefix := sc.Key(nil, tableCursor)
 	lo := prefix

@@ -5,10 +5,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Grown finds the conversations whose logs have grown, so that event delivery (webhooks) can catch up. It calls f with
-// each conversation of an app in this shard that has log entries stamped sinceMillis or later, until f returns false. f
-// also gets the offset after which those entries begin. The order and the meaning of afterID are as in
-// [Listings.EachDetail].
+// Grown finds the conversations whose logs have grown, so that event delivery (webhooks) can catch up. It looks at an
+// app's conversations in this shard, and selects those with log entries that are stamped sinceMillis or later. It calls
+// f with each selected conversation and the offset after which those entries begin, until f returns false. The order
+// and the meaning of afterID are as in [Listings.EachDetail].
 func (s *Listings) Grown(app wire.AppID, afterID wire.ConversationID, sinceMillis int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
 	return s.each(app, afterID, func(c conversationView) bool {
 		start := c.head.offset
@@ -39,9 +39,10 @@ func (c conversationView) catchUpOffset(sinceMillis int64) wire.Offset {
 	return max(start, c.lastCorrectedBefore(sinceMillis))
 }
 
-// lastCorrectedBefore handles messages whose timestamps are in the future, because a clock was ahead. It returns the
-// offset of the last such message that really arrived before sinceMillis, or 0. Without this bound, each catch-up would
-// deliver all such messages again.
+// lastCorrectedBefore handles messages whose timestamps are in the future because a clock was ahead. It returns the
+// offset of the last such message that really arrived before sinceMillis, or 0. A catch-up starts no earlier than that
+// offset. Otherwise the future timestamps would make these messages look new, and each catch-up would deliver them
+// again.
 func (c conversationView) lastCorrectedBefore(sinceMillis int64) wire.Offset {
 	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= sinceMillis; seq-- {
 		switch m := loadMessage(c.v, c.scope, seq); {

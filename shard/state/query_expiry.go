@@ -17,7 +17,8 @@ type ExpiryQuery struct {
 	// command for it.
 	Conversation wire.ConversationID
 	GraceMillis  int64
-	// Inherited is the app's default retention. It is passed because a new conversation may not have a copy of it yet.
+	// Inherited is the app's default retention. The caller passes it because a new conversation might not have stored
+	// its own copy of the default yet.
 	Inherited *int64 `json:",omitempty"`
 }
 
@@ -26,12 +27,12 @@ type Expiry struct {
 	Messages, Conversations uint64
 	Partial                 bool // the context ended before everything was counted
 
-	// Grace is set if the limit shortens the retention of Conversation. Its Until is when the new limit takes effect,
-	// or 0 if that happens at once.
+	// Grace is set if the limit shortens the retention of [ExpiryQuery.Conversation]. Grace.Until is when the new limit
+	// takes effect, or 0 if the limit takes effect at once.
 	Grace *RetentionGrace `json:",omitempty"`
 }
 
-// Expiry counts what a limit would delete, until ctx is done.
+// Expiry counts what a limit would delete. If ctx ends during the count, the result has Partial set.
 func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
 	if q.Conversation != "" {
 		return s.ownExpiry(app, q)

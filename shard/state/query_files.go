@@ -35,9 +35,11 @@ func decodeFileRow(key, value []byte) (FileRow, error) {
 	return FileRow{scope.App, FileRef{wire.ConversationID(scope.Root), string(id)}, file}, err
 }
 
-// Get returns a file for each id, or nil if the reader may not see it. Until a file is sent, only its owner and the app
-// may see it. The parameter now is the wall-clock time. It is needed because a shard's own time advances only with Raft
-// entries.
+// Get returns one file for each id. An element is nil if the reader is not allowed to see that file. Until a file is
+// sent, only its owner and the app are allowed to see it.
+//
+// The parameter now is the wall-clock time. The shard's own time advances only with Raft entries, so it is not enough
+// to detect that a file has expired.
 func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 	found := make([]*File, len(ids))
 	return found, s.read(r, func(c conversationView, a *Access) kernel.Refusal {
@@ -56,16 +58,16 @@ func (c conversationView) file(id string, reader wire.UserID, a *Access, now int
 	if file == nil || file.orphaned(c.v, c.conversation, id, now) {
 		return nil
 	}
-	switch outer := file.outermost(c.v, c.scope); {
-	case outer == nil:
-	case reader == "", outer.Seq == 0 && outer.Owner == reader, outer.Seq != 0 && c.shows(loadMessage(c.v, c.scope, outer.Seq), reader, a):
+	switch outermost := file.outermost(c.v, c.scope); {
+	case outermost == nil:
+	case reader == "", outermost.Seq == 0 && outermost.Owner == reader, outermost.Seq != 0 && c.shows(loadMessage(c.v, c.scope, outermost.Seq), reader, a):
 		return file
 	}
 	return nil
 }
 
-// Each visits the files of all apps until visit returns false. It includes orphaned files: those whose message is gone,
-// or that were not sent in time.
+// Each visits the files of all apps until visit returns false. It includes orphaned files. A file is orphaned if its
+// message is gone, or if the file was not sent before its upload expired.
 func (s Files) Each(visit func(FileRow) bool) error {
 	return s.each(func(_ *kernel.View, row FileRow) bool { return visit(row) })
 }

@@ -21,8 +21,9 @@ type HistoryQuery struct {
 	UptoTime     int64
 	Limit        int // messages; 0: 20
 
-	// Holds is a byte string that a message's encoded row must contain. It is a cheap prefilter for searches, which
-	// skips other rows without decoding them. The result can include false positives.
+	// Holds is a byte string that a message's encoded row must contain. It is a cheap prefilter for searches: rows
+	// without the string are skipped without being decoded. The result can include false positives, because the string
+	// can match anywhere in the row.
 	Holds []byte
 
 	Thread         wire.MessageID // only the replies in the thread that this message starts
@@ -32,14 +33,14 @@ type HistoryQuery struct {
 // HistoryPage has the selected messages that the reader may see.
 type HistoryPage struct {
 	Messages []*Message
-	More     bool        // there may be more, from Next on
+	More     bool        // there might be more messages, from Next on
 	Next     wire.Seq    // with More: the From of the next page
 	Last     wire.Seq    // the conversation's last message
 	Offset   wire.Offset // the log's last offset: the page reflects all entries up to it
 }
 
-// A page scans at most historyScanFactor × Limit messages, or minHistoryScan if that is more. This bounds the work when
-// most messages are for other readers. A page that reaches the bound has More set.
+// A page scans at most historyScanFactor × Limit messages, or minHistoryScan messages if that number is higher. This
+// bounds the work when most messages are for other readers. A page that reaches the bound has More set.
 const (
 	historyScanFactor = 10
 	minHistoryScan    = 5000
@@ -104,8 +105,8 @@ func (c conversationView) seqAtTime(millis int64) wire.Seq {
 	return floor + 1 + wire.Seq(n)
 }
 
-// readHistory adds messages in [first, last] to the page. Unless root is 0, it reads only the replies in the thread
-// that this message starts.
+// readHistory adds messages in [first, last] to the page. If root is not 0, it is the sequence number of a thread's
+// first message, and only the replies in that thread are read.
 func (c conversationView) readHistory(q *HistoryQuery, page *HistoryPage, root, first, last wire.Seq) {
 	scanned, size, maxScanned := 0, 0, max(q.Limit*historyScanFactor, minHistoryScan)
 	read := func(key, value []byte) bool {
@@ -172,7 +173,7 @@ func (s *Queries) Messages(app wire.AppID, id wire.ConversationID, messages []wi
 	return found, v.Close()
 }
 
-// FirstPage returns as many of the messages as fit a frame, and whether there are more.
+// FirstPage returns as many of the messages as fit into a protocol frame, and reports whether any were left out.
 func FirstPage(all []*Message) (page []*Message, more bool) {
 	size := 0
 	for i, m := range all {

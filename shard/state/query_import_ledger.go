@@ -17,7 +17,8 @@ type LedgerQuery struct {
 	From   LedgerCursor
 
 	// Undo, unless 0, is the id of an import. The page then lists the items that this import deleted or overwrote. If
-	// Blocks is set, it lists only the blocks. Otherwise it lists all other items.
+	// Blocks is set, the page lists only the blocks among those items. Otherwise it lists all of those items except the
+	// blocks.
 	Undo int64 `json:",omitempty"`
 }
 
@@ -27,8 +28,8 @@ type LedgerCursor struct {
 	Key  []byte // the part of the row's key after the app
 }
 
-// LedgerEntry is an imported conversation, or a user's status in one. It is zero for a conversation that was created in
-// this cluster.
+// LedgerEntry is an imported conversation, or a user's status in an imported conversation. A conversation that was
+// created in this cluster is listed as a zero LedgerEntry.
 type LedgerEntry struct {
 	Conversation wire.ConversationID `json:",omitempty"`
 	User         wire.UserID         `json:",omitempty"`
@@ -36,7 +37,7 @@ type LedgerEntry struct {
 	Legacy       bool                `json:",omitempty"` // the conversation's origin is not recorded
 }
 
-// LedgerPage is the result of a [LedgerQuery]. It may be empty even if more pages follow.
+// LedgerPage is the result of a [LedgerQuery]. A page can be empty even if more pages follow.
 type LedgerPage struct {
 	Entries []LedgerEntry
 	Undo    []UndoEntry   `json:",omitempty"`

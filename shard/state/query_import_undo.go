@@ -10,14 +10,14 @@ type UndoEntry struct {
 	Conversation wire.ConversationID
 	What         UndoKind
 	Key          []byte      `json:",omitempty"` // for [UndoImport]
-	Outcome      UndoOutcome // what undoing it now would do, assuming that the conversation is not deleted
+	Outcome      UndoOutcome // what undoing this item now would do, assuming that the conversation is not deleted
 
 	User    wire.UserID    `json:",omitempty"`
 	Message wire.MessageID `json:",omitempty"`
 	Columns []ColumnUndo   `json:",omitempty"` // the conversation's name and properties that the import has overwritten
 }
 
-// visitUndoRow adds a row of tableUndo to the page, if the query's import has written it.
+// visitUndoRow adds a row of tableUndo to the page, if the import in [LedgerQuery.Undo] wrote that row.
 func (w *ledgerWalk) visitUndoRow(s kernel.Scope, rest, value []byte) []byte {
 	var item undoItem
 	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
@@ -38,7 +38,8 @@ func (w *ledgerWalk) visitUndoRow(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
-// visitLiftedBlock adds a user's block of a conversation to the page, if the query's import has removed it.
+// visitLiftedBlock adds a user's block of a conversation to the page, if the import in [LedgerQuery.Undo] removed that
+// block.
 func (w *ledgerWalk) visitLiftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	var marker blockMarker
 	if id := wire.ConversationID(rest); readRow(w.v, value, &marker) && marker.Import == w.query.Undo {
@@ -47,8 +48,8 @@ func (w *ledgerWalk) visitLiftedBlock(s kernel.Scope, rest, value []byte) []byte
 	return nil
 }
 
-// Retraction returns the command with which an import has deleted a conversation, without the command's precondition.
-// It returns nil if there is no such deletion that can still be undone.
+// Retraction returns the command with which an import has deleted a conversation. The command's precondition is left
+// unset. The result is nil if no import has deleted the conversation, or if the deletion can no longer be undone.
 func (s Imports) Retraction(id wire.ConversationID) (retraction *RetractConversation, err error) {
 	err = s.view(func(v *kernel.View) {
 		var row undoRow

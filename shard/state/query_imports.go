@@ -44,8 +44,8 @@ func (s Imports) conversation(id wire.ConversationID, read func(conversationView
 	return v.Close()
 }
 
-// MergeState is a conversation with its merge base. The base records the state that the last import had, so that the
-// next import can do a three-way merge.
+// MergeState is a conversation with its merge base. The base records the conversation's state in the data of the last
+// import, so that the next import can do a three-way merge.
 type MergeState struct {
 	Conversation
 
@@ -58,9 +58,9 @@ type MergeState struct {
 	Members, Quiet []wire.UserID
 	More           bool
 
-	// These fields are set only for an imported conversation whose base does not record when the source last changed
-	// it.
-	ColumnsEdited bool          // the name or properties may have been changed here
+	// These fields are set only for an imported conversation, and only if its base does not record when the
+	// conversation last changed at the source.
+	ColumnsEdited bool          // the name or properties might have been changed here
 	QuietHere     []wire.UserID // the users in Members who currently have notifications muted
 }
 
@@ -88,8 +88,8 @@ func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeSt
 	})
 }
 
-// mayHaveColumnEdits reports whether the name or properties may have been changed here. It is false only if the
-// complete log shows that nothing but imports has set them.
+// mayHaveColumnEdits reports whether the name or properties might have been changed here. The result is false only if
+// the log is complete and shows that only imports have set the name and properties.
 func (c conversationView) mayHaveColumnEdits() bool {
 	may, read := c.head.floorOffset > 0, 0
 	scanAfter(c.v, c.scope.Key(nil, tableEntry), "", func(_ string, value []byte) bool {
@@ -131,8 +131,8 @@ func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, ne
 	return found, next, err
 }
 
-// Overridden reports for each message whether [ImportMessages] ignores it because of a change made here. The messages
-// in q need only their ids, times and digests.
+// Overridden reports for each message whether [ImportMessages] would ignore that message because of a change made here.
+// The messages in q need only their ids, times and digests.
 func (s Imports) Overridden(q *ImportMessages) (overridden []bool, err error) {
 	err = s.conversation(q.Conversation, func(c conversationView) {
 		for i := range q.Messages {

@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// InviteLinks returns a page of a conversation's invite links, ordered by secret. Ordinary members, and users who may
-// not create links, get only their own.
+// InviteLinks returns a page of a conversation's invite links, ordered by secret. Ordinary members, and users who are
+// not allowed to create links, get only their own links.
 func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err error) {
 	return s.invites(r, tableInviteLink, p)
 }
@@ -19,7 +19,8 @@ func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err e
 func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more bool, err error) {
 	p.Limit = min(p.Limit, maxTextRows)
 	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
-		// Anyone who sees a link's secret can share it, so listing other users' links needs the permission to invite.
+		// Anyone who sees a link's secret can share the link. So a user needs the permission to invite in order to list
+		// other users' links.
 		all := c.overseesInvites(c.v, r.User) && (table != tableInviteLink || c.admits(c.v, r.User))
 		scanAfter(c.v, c.scope.Key(nil, table), string(p.After), func(id string, value []byte) bool {
 			i := Invite{ID: id}
@@ -70,8 +71,8 @@ func (s Groups) preview(r Reader, findInvite func(conversationView) (*Invite, *k
 	return InvitePreview{Invite: *i, Group: c.describe(), Member: member}, v.Close()
 }
 
-// InvitedTo returns a page of the conversations that have invited the reader. It reads the copies in the reader's own
-// slot, which may lag behind the conversations.
+// InvitedTo returns a page of the conversations that have invited the reader. It reads the copies of the invitations in
+// the reader's own slot. Those copies can lag behind the conversations.
 func (s Groups) InvitedTo(r Reader, p Paging) (page []wire.ConversationID, more bool, err error) {
 	v, err := s.View()
 	if err != nil {

@@ -26,8 +26,8 @@ func (s Groups) Applications(r Reader, decided bool, p Paging) (page []Applicati
 	return page, more, err
 }
 
-// Approvals lists the conversations in which join requests wait for a user's decision. It is read from the user's own
-// slot, which may lag behind the conversations.
+// Approvals lists the conversations in which join requests wait for a user's decision. The list is read from the user's
+// own slot, so it can lag behind the conversations.
 type Approvals struct {
 	Conversations []wire.ConversationID // sorted by id
 	Read          int64                 // the user has seen the requests up to this time, in milliseconds since 1970

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LogPage has all entries in (After, Upto] of a log that the reader may see. The log is that of one conversation or one
-// user. If an offset in that range is missing, its entry is hidden from this reader.
+// LogPage has the entries at the offsets (After, Upto] of one conversation's or one user's log. It includes every entry
+// in that range that the reader is allowed to see. If an offset in the range is missing, its entry is hidden from this
+// reader.
 type LogPage struct {
 	After   wire.Offset
 	Upto    wire.Offset
@@ -25,8 +26,8 @@ type LogQuery struct {
 	Limit  int // the most entries to scan; 0: 100
 	Bytes  int // approximate size limit of the encoded page, which ends with the entry that exceeds it; 0: 512 KiB
 
-	// Onward is for readers that cannot reload their state. After a data loss a log skips a range of offsets, and an
-	// After in that range is normally refused. With Onward, reading continues behind the gap.
+	// Onward is for readers that cannot reload their state. After a data loss, a log skips a range of offsets. A query
+	// whose After is in that range is normally refused. With Onward, reading continues after the skipped range instead.
 	Onward bool
 
 	topicRanges bool // include the [EntryTopicActivity] entries, which must never reach a client
@@ -172,11 +173,11 @@ func idsSize(ids []wire.UserID) int {
 }
 
 // walk calls f with the log's entries in (after, upto], with messages in their current version. If f returns false,
-// walk stops and returns false for finished. Otherwise reachedOffset is the offset up to which it has read. That is
-// less than upto if the range is too large for one page.
+// walk stops, and the result finished is false. Otherwise reachedOffset is the offset up to which walk has read.
+// reachedOffset is less than upto if the range is too large for one page.
 //
-// Only non-message entries are stored by offset. Between two of them, offsets and sequence numbers advance together,
-// which locates the messages.
+// Only non-message entries are stored by offset. Messages are stored by sequence number. Between two non-message
+// entries, offsets and sequence numbers advance together, so walk can compute which messages lie between them.
 func (c conversationView) walk(after, upto wire.Offset, f func(*Entry) bool) (reachedOffset wire.Offset, finished bool) {
 	if after >= upto {
 		return upto, true
@@ -228,8 +229,8 @@ func (c conversationView) seqAt(at wire.Offset) wire.Seq {
 	return seq + wire.Seq(c.head.gaps.entries(offset, at))
 }
 
-// nonMessageEntries returns the entries in (after, upto] that are not messages. It stops early once they exceed a page,
-// and returns the offset that it has reached.
+// nonMessageEntries returns the entries in (after, upto] that are not messages. It stops early once their size exceeds
+// pageBytes, and returns the offset that it has reached.
 func (c conversationView) nonMessageEntries(after, upto wire.Offset) ([]*Entry, wire.Offset) {
 	var found []*Entry
 	size := 0
@@ -270,8 +271,9 @@ func messageEntry(m *Message) Entry {
 	return Entry{Offset: m.Offset, Seq: m.Seq, Kind: EntryMessage, Stamp: cmp.Or(m.Accepted, m.Timestamp), Actor: m.From, Message: m}
 }
 
-// For returns the entry as a member of a conversation with this policy sees it, or nil if they may not see it. The
-// empty user is the app, which is not restricted like a member.
+// For returns the entry as a user sees it, given that the user is a member of a conversation with the policy p. It
+// returns nil if the user is not allowed to see the entry. The empty user is the app, which is exempt from the
+// restrictions on members.
 //
 // This is the single visibility rule for log entries. Both pages and pushed entries must use it.
 func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
@@ -296,7 +298,7 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	return &own
 }
 
-// IsSelective reports whether [Entry.For] may hide the entry from some members, whatever the policy is.
+// IsSelective reports whether [Entry.For] might hide the entry from some members, regardless of the policy.
 func (e *Entry) IsSelective() bool {
 	switch m := e.Message; {
 	case e.Kind.IsPrivate(), e.Kind == EntryTopicActivity, e.OnlyForActor(), e.Kind.IsCallStep() && e.Until != 0:
@@ -348,8 +350,11 @@ func (c *conversation) position(refusal kernel.Refusal) Position {
 
 func (h *userHead) position() Position { return Position{Last: h.Last, Floor: h.Floor} }
 
-// withdrawn reports whether the entry is now hidden from everybody, because its message was deleted or recalled, or its
-// author was erased.
+// withdrawn reports whether the entry is now hidden from everybody. That is the case if:
+//
+//   - the entry's message was deleted;
+//   - the entry changed the extensions of a message that was later recalled;
+//   - the entry is a reaction by a user who was later erased.
 func (e *Entry) withdrawn() bool {
 	return e.Message != nil && (e.Message.Deleted || e.Kind == EntryExtended && e.Message.Recalled) || e.Kind == EntryReacted && e.Actor == Erased
 }

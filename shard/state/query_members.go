@@ -86,9 +86,9 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 	return page, more, err
 }
 
-// scanMembers visits the rows of the members who may have a rank; the caller must still check it. It visits enough rows
-// to fill a page and to detect whether there are more. In a large conversation, it finds owners and managers through
-// the index in member_rank_index.go.
+// scanMembers visits the rows of the members who might have the given rank. The caller must still check each member's
+// rank. scanMembers visits enough rows to fill a page and to detect whether more members follow. In a large
+// conversation, it finds owners and managers through the index in member_rank_index.go.
 func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit func(wire.UserID, []byte) bool) {
 	if rank <= RoleMember || r.Get(rankKey(s, RoleNone, "")) == nil {
 		scanAfter(r, s.Key(nil, tableMember), p.After, visit)

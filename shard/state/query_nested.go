@@ -158,7 +158,8 @@ func (r *nestedReader) addIfMentioned(m *Message, cursor ThreadCursor) bool {
 	return true
 }
 
-// WithThreads returns the subset of ids whose conversations have threads or topics. They must be in this shard.
+// WithThreads returns the subset of ids whose conversations have threads or topics. All of the conversations must be in
+// this shard.
 func (s Chats) WithThreads(app wire.AppID, ids []wire.ConversationID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {
@@ -172,12 +173,12 @@ func (s Chats) WithThreads(app wire.AppID, ids []wire.ConversationID) ([]wire.Co
 }
 
 // UnreadEnd is the last message of a conversation or topic in which a member has something unread. Marking everything
-// as read moves the member's cursors up to it.
+// as read moves the member's cursors up to that message.
 type UnreadEnd struct {
 	Conversation      wire.ConversationID
 	Seq               wire.Seq // of the last message
 	Sent              int64    // the time of the last message
-	Messages, Threads bool     // whether the conversation's own messages, or its threads, may still be unread or shown as push notifications
+	Messages, Threads bool     // whether the conversation's own messages, or its threads, might still be unread or shown as push notifications
 }
 
 // UnreadEnds returns an [UnreadEnd] for the conversation and for each topic in which the reader has something unread.

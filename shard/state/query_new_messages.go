@@ -16,7 +16,7 @@ type MessagePage struct {
 	Joined wire.Offset // the offset at which the user joined; 0: not a member, and nothing else is set
 	Start  wire.Offset // the offset at which message streams begin: where the member joined, or where the chat switched to format level 17
 	Pushed bool        // the conversation is small, and pushes each change to its members
-	Listed bool        // the conversation updates its members' chat lists; if false, an [Enlist] command must start that
+	Listed bool        // the conversation updates its members' chat lists; if false, an [Enlist] command must start those updates
 
 	// Only [Chats.CompleteMessages] sets these fields.
 	Complete  []CompleteMessage `json:",omitempty"` // instead of Messages
@@ -29,7 +29,7 @@ type MessagePage struct {
 type CompleteMessage struct {
 	Message      *Message
 	Conversation wire.ConversationID // the page's conversation, or one of its topics (sub-conversations)
-	At           wire.Offset         // the offset of the entry that delivered it, in the page's log
+	At           wire.Offset         // the offset of the entry that delivered the message, in the log of the page's conversation
 	Notify       bool                // it should alert the member
 }
 
@@ -44,8 +44,8 @@ func (c *conversation) streamStart(m *Member) wire.Offset {
 // newMessagesBytes is the approximate size limit of one call of NewMessages.
 const newMessagesBytes = 128 << 10
 
-// NewMessages returns a page for each range. A range may reach, or begin, beyond the end of its log.
-// Imported messages are not new, and are left out.
+// NewMessages returns a page for each range. A range is allowed to end, or even to begin, beyond the end of its log.
+// Imported messages do not count as new, and are left out.
 func (s Chats) NewMessages(app wire.AppID, user wire.UserID, ranges []LogRange) ([]MessagePage, error) {
 	return s.messagePages(app, user, ranges, false)
 }
@@ -109,8 +109,8 @@ func (p *MessagePage) read(v *kernel.View, to *recipient, q *LogQuery, end wire.
 	return size
 }
 
-// addComplete adds the message that an entry completes, if it was sent after the member joined. It reports whether it
-// did.
+// addComplete adds the message that an entry completes, if the message was sent after the member joined. It reports
+// whether the message was added.
 func (p *MessagePage) addComplete(to *recipient, e *Entry, at wire.Offset) bool {
 	m := e.Message
 	if !e.CompletesMessage() || m.Brought != 0 || m.Seq <= to.member.JoinedSeq {

@@ -10,7 +10,7 @@ import (
 )
 
 // PeopleEvents reads the logs of people events, such as sign-ins and friend requests (see package peopleevent). It has
-// the same methods as the queries for conversations' logs, so that event delivery can treat both alike.
+// the same methods as the queries for conversations' logs, so that event delivery can treat both kinds of log alike.
 type PeopleEvents struct{ source *kernel.Source }
 
 func peopleLogOf(k LogKey) peopleLog {
@@ -57,8 +57,8 @@ func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
 	return page, v.Close()
 }
 
-// loadEventContent fills in the fields that an event's row does not store, using their current values. The rows that it
-// reads are in the event's slot.
+// loadEventContent fills in the fields of an event that the event's row does not store. It takes their current values
+// from other rows, all of which are in the event's slot.
 func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
 	switch e.Type {
 	case peopleevent.UserUpdated:

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CurrentMessage returns a message as it is now, and the name of its conversation. The message is nil if it was
-// recalled or deleted, also by retention, or if the conversation is gone.
+// CurrentMessage returns a message in its current state, and the name of its conversation. The message is nil if it was
+// recalled, deleted or removed by retention, or if the conversation is gone.
 func (s Chats) CurrentMessage(app wire.AppID, id wire.ConversationID, seq wire.Seq) (m *Message, name string, _ error) {
 	v, err := s.View()
 	if err != nil {
@@ -21,7 +21,7 @@ func (s Chats) CurrentMessage(app wire.AppID, id wire.ConversationID, seq wire.S
 	return m, name, v.Close()
 }
 
-// liveMessage returns a message unless it was recalled or deleted, also by retention.
+// liveMessage returns a message, or nil if it was recalled, deleted or removed by retention.
 func liveMessage(r kernel.Reader, c *conversation, seq wire.Seq) *Message {
 	if m := loadMessage(r, c.scope, seq); m != nil && !m.Recalled && !m.Deleted && seq > c.head.floorSeq {
 		return m
@@ -29,9 +29,10 @@ func liveMessage(r kernel.Reader, c *conversation, seq wire.Seq) *Message {
 	return nil
 }
 
-// StillUnread filters the messages in candidates. For each user, it returns those that should still appear as push
-// notifications, ignoring whether the chat is muted. Users without such messages are left out. It refuses a
-// conversation that this replica does not have. A conversation that is gone has no unread messages.
+// StillUnread filters the messages in candidates. For each user, it returns the messages that should still appear as
+// push notifications, ignoring whether the chat is muted. Users without such messages are left out. StillUnread refuses
+// a conversation that this replica does not have. A conversation that was destroyed or has expired has no unread
+// messages.
 func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, candidates map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
 	v, err := s.View()
 	if err != nil {

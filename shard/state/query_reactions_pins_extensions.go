@@ -30,7 +30,7 @@ func (s Asides) withMessage(r Reader, id wire.MessageID, query func(c conversati
 }
 
 // MarkOwn sets the Own fields of the reactions and polls in messages, to show the reader's own reactions and votes. It
-// changes the messages in place, so they must come fresh from a query.
+// changes the messages in place, so they must come straight from a query and must not be shared with other readers.
 func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	reacted := func(m *Message) bool { return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) }
 	if !slices.ContainsFunc(messages, reacted) {

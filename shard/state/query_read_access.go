@@ -18,8 +18,9 @@ type Access struct {
 	hides bool // the reader has deleted single messages for themselves
 }
 
-// CanRead returns the part of a conversation's log that a user may read, or a refusal. The empty user is the app. Only
-// the conversation's rows decide access, because the copies in the user's own slot may lag.
+// CanRead returns the part of a conversation's log that a user is allowed to read, or a refusal. The empty user is the
+// app. Only the conversation's own rows decide access, because the copy of the membership in the user's slot can lag
+// behind those rows.
 func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, error) {
 	v, err := s.View()
 	if err != nil {
@@ -103,8 +104,9 @@ type UserAccess struct {
 	Access  Access // valid only if Refusal is None
 }
 
-// CanReadEach is CanRead for many users, from one snapshot. A node calls it when it subscribes to a log for its
-// connected users. If the conversation does not exist or is gone, each user gets that refusal.
+// CanReadEach is like CanRead, but checks many users in one snapshot. A node calls it when the node subscribes to a log
+// for its connected users. If the conversation does not exist or is gone, each user's result has the corresponding
+// refusal.
 func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]UserAccess, Position, error) {
 	v, err := s.View()
 	if err != nil {
@@ -178,7 +180,7 @@ func (c conversationView) permitted(user wire.UserID, may Permission) kernel.Ref
 	return kernel.None
 }
 
-// shows reports whether the reader may see a message, which may be nil.
+// shows reports whether the reader is allowed to see a message. It returns false for a nil message.
 func (c conversationView) shows(m *Message, reader wire.UserID, a *Access) bool {
 	return m != nil && m.Seq > max(c.head.floorSeq, a.AfterSeq) && m.visibleTo(reader) && !c.hidden[m.Seq]
 }
@@ -191,7 +193,8 @@ func (m *Member) visibleAfter(p *Policy) wire.Seq {
 	return max(m.JoinedSeq, m.more().ClearedSeq)
 }
 
-// hasInHistory reports whether a message is within the member's history, and they have not deleted it for themselves.
+// hasInHistory reports whether a message is within the member's history, and the member has not deleted the message for
+// themselves.
 func (m *Member) hasInHistory(r kernel.Reader, c *conversation, seq wire.Seq) bool {
 	return seq > m.visibleAfter(&c.info.Policy) && (m.more().Hidden == 0 || r.Get(appendSeq(hiddenPrefix(c.scope, m.User), seq)) == nil)
 }

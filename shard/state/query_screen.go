@@ -12,10 +12,14 @@ import (
 // Screen checks for each subject (a user, a conversation or a message) whether it can be exported in LeanCloud's
 // format. A subject that fails the check is withheld from the export.
 //
-// That format cannot represent a policy, or the audience of a message, and an export must not widen access. So a
-// conversation passes only if importing it again would give it a policy that permits no more than its current one. A
-// message passes only if all members can read it. Anything with a policy field, feature or message trait that this file
-// does not handle is withheld. TestScreenKnows lists the ones that were reviewed.
+// LeanCloud's format cannot represent a policy, or the audience of a message. An export must not give anybody access
+// that they do not have in this cluster. So these rules apply:
+//
+//   - A conversation passes only if importing the export would give the conversation a policy that permits no more than
+//     its current policy.
+//   - A message passes only if all members can read it.
+//   - A subject is withheld if it has a policy field, feature or message trait that this file does not handle.
+//     TestScreenKnows lists the fields, features and traits that were reviewed.
 func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, subjects []portable.Subject) ([]portable.Verdict, error) {
 	v, err := s.People.View()
 	if err != nil {
@@ -132,8 +136,8 @@ func (p *Policy) unportable(to portable.Target) string {
 const portableFeatures = FeatureApproval | FeatureFindable | FeatureReceipts | FeatureExtensions | FeatureTargets | FeatureManagers |
 	FeatureOwnerLeaves | FeatureHideMemberChanges | FeatureListed
 
-// covers reports whether p permits everything that the other policy permits. The fields that [Policy.exactFields] keeps
-// must be equal.
+// covers reports whether p permits everything that the other policy permits. In addition, the two policies must be
+// equal in the fields that [Policy.exactFields] keeps.
 func (p *Policy) covers(other Policy) bool {
 	for may := MayInvite; may < permissionEnd; may++ {
 		if other.Who(may) > p.Who(may) {
@@ -147,7 +151,8 @@ func (p *Policy) covers(other Policy) bool {
 }
 
 // exactFields returns a copy of the policy with only the fields that an export must preserve exactly. It clears the
-// permissions and the member limit, which [Policy.covers] compares itself, and the fields that an export may lose.
+// permissions and the member limit, because [Policy.covers] compares those separately. It also clears the fields that
+// an export is allowed to lose.
 func (p Policy) exactFields() Policy {
 	c := p.Chartered()
 	p.Charter = &c
@@ -161,8 +166,8 @@ func (p Policy) exactFields() Policy {
 	return p
 }
 
-// markHidden sets each message in the map to true if at least one member cannot see it, because they have hidden it or
-// their history begins later.
+// markHidden sets a message's value in the map to true if at least one member cannot see the message. That is the case
+// if the member has hidden the message, or if the member's history begins after it.
 func (c conversationView) markHidden(messages map[wire.Seq]bool) {
 	if len(messages) == 0 {
 		return

@@ -21,8 +21,8 @@ func (t *txn) invalidate(app wire.AppID, id wire.ConversationID, seq wire.Seq) {
 }
 
 // Searchable is a conversation that is opened for one reader's search, under the access rules of [Queries.History]. It
-// reads from a view (a snapshot), and is valid until that view is closed. Its methods return no errors: closing the
-// view returns any read error.
+// reads from a view (a snapshot), and is valid until that view is closed. Its methods return no errors. If a read
+// fails, the view's Close method returns the error.
 type Searchable struct {
 	c      conversationView
 	access Access
@@ -50,8 +50,8 @@ func (s *Searchable) Name() string { return s.c.info.Name }
 // Last returns the sequence number and the timestamp of the last message.
 func (s *Searchable) Last() (wire.Seq, int64) { return s.c.head.seq, s.c.head.timestamp }
 
-// Between returns the part of the reader's history between two timestamps, both included.
-// It is empty if From is greater than Upto.
+// Between returns the part of the reader's history between two timestamps, both included. If there are no such
+// messages, the result's From is greater than its Upto.
 func (s *Searchable) Between(since, until int64) SeqRange {
 	h := &s.c.head
 	if since > min(until, h.timestamp) {
@@ -67,8 +67,8 @@ func (s *Searchable) Between(since, until int64) SeqRange {
 	return r
 }
 
-// Stored returns the messages in a short range, oldest first. It includes those that the reader
-// may not see, because an index serves all readers: check each result with [Searchable.Shows].
+// Stored returns the messages in a short range, oldest first. It includes messages that the reader is not allowed to
+// see, because a search index serves all readers. Check each search result with [Searchable.Shows].
 func (s *Searchable) Stored(r SeqRange) (all []*Message) {
 	c := s.c
 	c.v.Scan(c.scope.Number(nil, tableMessage, uint64(r.From)), c.scope.Number(nil, tableMessage, uint64(r.Upto)+1), func(key, value []byte) bool {

@@ -12,13 +12,14 @@ type Sessions struct {
 	Tags       []TagHolder
 	Banned     bool  // the app has banned the user from signing in
 	Erased     bool  `json:",omitempty"` // the user was erased, and the id has not been used since
-	Will       *Will // the message to send if their last session is lost; nil: none
-	Room       *Room // the chat room that they are in; nil: none
+	Will       *Will // the message to send if the user's last session is lost; nil: none
+	Room       *Room // the chat room that the user is in; nil: none
 
 	Devices Devices `json:",omitzero"` // use [Sessions.Logins]
 }
 
-// Logins returns the user's devices. It restores the fields of [Devices] that are not sent between nodes.
+// Logins returns the user's devices. Some fields of [Devices] are not sent between nodes, so Logins fills them in from
+// s.
 func (s *Sessions) Logins() *Devices {
 	d := s.Devices
 	d.ValidAfter, d.Banned = s.ValidAfter, s.Banned

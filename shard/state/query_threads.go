@@ -65,8 +65,8 @@ func (q *HistoryQuery) matchesThread(m *Message) bool {
 }
 
 // indexedRoot returns the sequence number of the root under which a thread's replies are indexed. It returns 0 if the
-// id thread is empty. It also returns 0 if retention has removed the root: the caller then finds the remaining replies
-// by scanning all messages.
+// parameter thread is empty. It also returns 0 if retention has removed the root. In that case the caller finds the
+// remaining replies by scanning all messages.
 func (c conversationView) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) {
 	if thread == "" {
 		return 0, true
@@ -77,7 +77,7 @@ func (c conversationView) indexedRoot(thread wire.MessageID) (root wire.Seq, fou
 	return root, true
 }
 
-// scanReplies calls f with the message rows of a thread's replies, until it returns false.
+// scanReplies calls f with the message rows of a thread's replies, until f returns false.
 func (c conversationView) scanReplies(root wire.Seq, in SeqRange, q *HistoryQuery, f func(key, value []byte) bool) {
 	for more := true; more; {
 		seqs := c.replies(c.v, root, in, q.OldestFirst, q.Limit+1)
@@ -144,8 +144,8 @@ func (c conversationView) findRoot(id wire.MessageID, reader wire.UserID, a *Acc
 }
 
 // Threads returns a page of the threads in which the reader can read the root or a reply. The result next is the
-// [ThreadQuery.From] of the following page, or 0 after the last page. A page may be short or empty even if it is not
-// the last.
+// [ThreadQuery.From] of the following page, or 0 after the last page. Even a page that is not the last can be short or
+// empty.
 func (s Asides) Threads(r Reader, q ThreadQuery) (page []Thread, next wire.Seq, err error) {
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		reader := c.threadReader(r.User)
@@ -190,13 +190,15 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	return page, 0
 }
 
-// position returns the sequence number at which a thread appears in the reader's list, or 0. A thread can have several
-// index rows ([threadRow]), each under one of its replies, because a targeted reply must not move the thread for users
-// who cannot see it. The position is the row of the newest reply that is not hidden from the reader in that way. If
-// that reply has no row, it is the next later row.
+// position returns the sequence number at which a thread appears in the reader's list, or 0.
+//
+// A targeted reply must not move the thread in the lists of users who cannot see that reply. So a thread can have
+// several index rows ([threadRow]), each stored under the sequence number of one of its replies. position looks for the
+// newest reply that is either untargeted or visible to the reader, and returns the sequence number of that reply's
+// index row. If that reply has no index row, position uses the row of the nearest later reply that has one.
 func (r *threadReader) position(root wire.Seq) (at wire.Seq) {
 	user := r.to.member.User
-	for _, limit := range [...]int{1, maxThreadUnread} { // the newest reply nearly always decides
+	for _, limit := range [...]int{1, maxThreadUnread} { // the newest reply is nearly always enough, so try it alone first
 		for i, seq := range r.replies(r.v, root, SeqRange{1, r.head.seq}, false, limit) {
 			if r.work += min(i, 1); r.v.Get(r.threadKey(seq)) != nil {
 				at = seq
@@ -237,7 +239,7 @@ func (r *threadReader) thread(root wire.Seq, q *ThreadQuery) (one Thread, wanted
 	}
 	r.markOwn(one.Root, r.to.member.User)
 	r.loadStreamText(r.v, one.Root)
-	return one, q.Root != "" || one.Root.Is(TraitThreadRoot) || r.stub(root) != nil // all of its replies may be targeted at other users
+	return one, q.Root != "" || one.Root.Is(TraitThreadRoot) || r.stub(root) != nil // all of the thread's replies might be targeted at other users
 }
 
 // stub returns a placeholder for a root, or nil if the reader can read none of the replies.
@@ -257,8 +259,8 @@ func (r *threadReader) stub(root wire.Seq) (stub *Message) {
 	return stub
 }
 
-// countUnread sets a thread's Unread and Mentioned. It reads the replies themselves, so that edits, recalls and hidden
-// messages need not update a stored counter.
+// countUnread sets a thread's Unread and Mentioned. It reads the replies instead of a stored counter, so that editing,
+// recalling or hiding a reply does not have to update such a counter.
 func (r *threadReader) countUnread(one *Thread, root wire.Seq) {
 	for m := range r.walkReplies(r.v, root, r.to.unreadRange(one.ThreadCursor), false) {
 		r.work++

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Topic is a topic, which is a sub-conversation of a community, as one reader sees it.
+// Topic is a sub-conversation of a community, as one reader sees it.
 type Topic struct {
 	Conversation Conversation
 	Glance       ChatPreview // the topic's preview; if the reader is the app, it has only the last message
@@ -27,7 +27,7 @@ type TopicPage struct {
 	Missing []wire.ConversationID // the requested ids that are not topics of the community
 }
 
-// Topics lists the topics of a community that the reader may read.
+// Topics lists those of a community's topics that the reader is allowed to read.
 func (s Groups) Topics(r Reader, q TopicQuery) (page TopicPage, err error) {
 	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		page.Missing = slices.DeleteFunc(slices.Clone(q.IDs), func(id wire.ConversationID) bool { return c.v.Get(c.topicKey(id)) != nil })

@@ -38,8 +38,9 @@ func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
 
 // Summaries returns a page of the app's users in this shard whose id or name matches, in the order of the ids.
 //
-// There is no registry of users: a user exists if they have signed in, have a profile, or have been a member or banned.
-// There is no index either, so each page reads up to three rows of every user.
+// There is no registry of users. A user exists if they have signed in, have a profile, have been a member of a
+// conversation, or have been banned. There is no index of users either, so each page reads up to three rows of every
+// user.
 func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBanned bool, matches func(string) bool) ([]UserSummary, error) {
 	v, err := s.View()
 	if err != nil {
@@ -55,8 +56,8 @@ func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBan
 	return page.users, v.Close()
 }
 
-// userPage collects the first Limit matching users whose ids are greater than After. The rows arrive in slot order, so
-// it sorts them as it goes.
+// userPage collects the first Limit matching users whose ids are greater than After. The rows arrive in slot order and
+// not in id order, so each user is inserted at their sorted position.
 type userPage struct {
 	Paging
 
@@ -66,8 +67,8 @@ type userPage struct {
 	users      []UserSummary
 }
 
-// addRow adds the user whom a row belongs to, if they match and sort within the page. It drops the last user from a
-// full page.
+// addRow adds the user whom a row belongs to, if that user matches and sorts within the page. If the page is already
+// full, its last user is dropped to make room.
 func (p *userPage) addRow(key, value []byte) {
 	s, _, err := kernel.SplitKey(key)
 	if p.v.Fail(err); err != nil || s.Root <= string(p.After) || strings.HasPrefix(s.Root, string(Erased)) {

@@ -53,8 +53,8 @@ func (o *RowOwner) kind() *rowKind { return rowKindOf(o.table) }
 const RestorePasses = 2
 
 // Pass returns the pass in which the row is restored, starting at 1. Rows that make a conversation visible or trigger
-// work come last, when all other rows exist. Pass returns 0 for rows that are never restored, because they belong to
-// the old cluster's sessions or event delivery.
+// work come last, when all other rows exist. Pass returns 0 for rows that are never restored: the rows of the old
+// cluster's sessions and of its event delivery.
 func (o *RowOwner) Pass() int {
 	switch pass := o.kind().restore; {
 	case pass == restoreNever:
@@ -66,12 +66,12 @@ func (o *RowOwner) Pass() int {
 	}
 }
 
-// Restore writes rows of a backup, which must all belong to the app in the command's header. It skips conversations
-// that already have a head (the main row, which is restored last), and other rows that already exist. So a repeated or
-// delayed command changes nothing.
+// Restore writes rows of a backup. All of the rows must belong to the app in the command's header. Restore skips the
+// rows of a conversation that already has a head (the conversation's main row, which is restored last). It skips any
+// other row if that row already exists. So a repeated or delayed command changes nothing.
 //
-// Clients may have read log entries that are newer than the backup, and their offsets must not be used again. So each
-// restored log skips a range of offsets: see accept_loss_offsets.go.
+// Clients might have read log entries that are newer than the backup, and the offsets of those entries must not be used
+// again. So each restored log skips a range of offsets: see accept_loss_offsets.go.
 type Restore struct{ Rows []Row }
 
 func (*Restore) Kind() kernel.Kind { return kindRestore }
@@ -148,7 +148,8 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// restoreRow writes one row. If it is the head of a conversation or user, their log skips the next lostOffsets offsets.
+// restoreRow writes one row. If the row is the head of a conversation or of a user, the log of that conversation or
+// user skips the next lostOffsets offsets.
 func (t *txn) restoreRow(o *RowOwner, r Row) error {
 	switch kernel.KeyTable(r.Key) {
 	case tableHead:

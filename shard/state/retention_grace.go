@@ -4,8 +4,9 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// RetentionGrace keeps a conversation's previous retention (how long it keeps messages) in force for a time after the
-// retention was shortened, so that the change can be undone. It needs format level 16.
+// RetentionGrace is a grace period after a conversation's retention (how long it keeps messages) was shortened. During
+// the period the previous retention stays in force, so that the change can be undone before it deletes any messages.
+// Grace periods need format level 16.
 type RetentionGrace struct {
 	Previous int64 // the previous retention, in milliseconds; 0: for ever
 	Until    int64 // when the grace period ends, in milliseconds since 1970
@@ -31,8 +32,8 @@ func (c *Info) expiryOf(sent int64) int64 {
 	return due
 }
 
-// graceFor returns the grace period for a change of the retention to millis. Repeating the same change does not extend
-// it.
+// graceFor returns the grace period that results from changing the retention to millis. Repeating the same change does
+// not extend the grace period.
 func (c *conversation) graceFor(millis, graceMillis, now int64) RetentionGrace {
 	switch inForce := c.info.retentionAt(now); {
 	case graceMillis <= 0, mutant.On(mutant.NoRetentionGrace), c.head.seq == c.head.floorSeq, !shorterRetention(millis, inForce):

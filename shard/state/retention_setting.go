@@ -9,7 +9,8 @@ import (
 // defaultRetentionMillis is how long a conversation keeps messages by default: half a year.
 const defaultRetentionMillis = 180 * dayMillis
 
-// Retain sets how long a conversation keeps its messages, including existing ones. Only the app may issue it.
+// Retain sets how long a conversation keeps its messages, including existing ones. Only the app is allowed to issue
+// this command.
 type Retain struct {
 	Conversation wire.ConversationID
 	Millis       int64 // 0: for ever
@@ -72,9 +73,11 @@ func scheduleRetention(t *txn, c *conversation) {
 	}
 }
 
-// clearRetentionTimer deletes the timer of a retention that is about to be replaced. The old timer would be harmless,
-// but its row would stay until it is due, by default for up to half a year. The timer is looked up by the oldest
-// message's expiry. So it is not found, and stays, if a [Trim] has deleted messages since it was set.
+// clearRetentionTimer deletes the timer of a retention that is about to be replaced. Leaving the old timer would be
+// harmless, but its row would stay until the timer is due, by default for up to half a year.
+//
+// The timer is looked up by its due time, which is computed from the oldest message. If a [Trim] has deleted messages
+// since the timer was set, the oldest message is a different one. The timer is then not found, and stays.
 func (c *conversation) clearRetentionTimer(t *txn) {
 	if !t.AtLevel(leftoversLevel) {
 		return
@@ -93,8 +96,8 @@ func (c *conversation) nextExpiry(t *txn) (due int64, ok bool) {
 	return c.info.expiryOf(sent), ok
 }
 
-// RetainOtherwise returns a page of the conversations that use the app's default retention, but whose stored copy of it
-// differs from millis.
+// RetainOtherwise returns a page of the conversations that use the app's default retention, but whose stored copy of
+// the default differs from millis.
 func (s *Listings) RetainOtherwise(app wire.AppID, after wire.ConversationID, millis int64, limit int) (found []wire.ConversationID, err error) {
 	return s.retaining(app, after, limit, func(has int64) bool { return has != millis })
 }

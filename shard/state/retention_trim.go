@@ -11,9 +11,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Trim deletes a conversation's oldest messages, and its log up to the last of them. The last deleted message is called
-// the floor. The command is for operators; retention trims through timers instead. If Result.More is set, the command
-// stopped early and must be repeated.
+// Trim deletes a conversation's oldest messages. It also deletes the log entries up to the last deleted message, which
+// is called the floor. The command is for operators; retention trims through timers instead. If Result.More is set, the
+// command stopped early and must be repeated.
 type Trim struct {
 	Conversation wire.ConversationID
 	Upto         wire.Seq // the last message to delete
@@ -35,8 +35,8 @@ func (c *Trim) Decode(in *bin.Reader) {
 const (
 	// trimmedAtOnce is the most messages that one command reads and deletes.
 	trimmedAtOnce = 1000
-	// pointDeletes is the most rows that are deleted one by one. A range deletion is cheaper to write, but slows down
-	// every read that crosses it.
+	// pointDeletes is the most rows that are deleted one by one. More rows than that are deleted as a range. A range
+	// deletion is cheaper to write than single deletions, but slows down every read that crosses the range.
 	pointDeletes = 64
 )
 
@@ -57,14 +57,16 @@ func (c *Trim) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 }
 
-// trimCopies deletes the references that other rows hold to the messages up to a sequence number: quotes in replies,
-// and the rows in which members have hidden a message for themselves. It does nothing below format level 11. It stops
-// once it has changed trimmedAtOnce rows, and returns the last message that it has handled. The caller may trim up to
-// that message.
+// trimCopies prepares the deletion of the messages up to the sequence number upto. It deletes two kinds of references
+// to those messages: the quotes in replies, and the rows that record that a member has hidden a message. It does
+// nothing below format level 11. trimCopies stops once it has changed trimmedAtOnce rows, and returns the last message
+// that it has handled. The caller can then trim up to that message.
 //
-// All quotes of a message are deleted, because their keys sort first. If very many members have hidden the message, the
-// rows beyond the limit stay until their member hides another message or leaves. They hold no content. Deleting them
-// over several commands before the trim would show the message to those members again.
+// For one message, at most maxQuotes+trimmedAtOnce references are deleted. That always includes all quotes, because
+// their keys sort first. If so many members have hidden the message that the limit is reached, each remaining row stays
+// until its member hides another message or leaves. The remaining rows hold no content. They are not deleted over
+// several commands before the trim, because the message would meanwhile become visible again to the members who had
+// hidden it.
 func (c *conversation) trimCopies(t *txn, upto wire.Seq) wire.Seq {
 	if !t.AtLevel(11) || len(keysOf(t, asideKey(c.scope, c.head.floorSeq+1, 0), asideKey(c.scope, upto+1, 0), 1)) == 0 {
 		return upto
@@ -87,8 +89,8 @@ func (c *conversation) trimCopies(t *txn, upto wire.Seq) wire.Seq {
 	return upto
 }
 
-// trim deletes the messages up to a sequence number, and the log's entries up to the last one's offset. The caller
-// limits the range to trimmedAtOnce messages.
+// trim deletes the messages up to a sequence number, and the log's entries up to the offset of the last deleted
+// message. The caller limits the range to trimmedAtOnce messages.
 func (c *conversation) trim(t *txn, upto wire.Seq) {
 	floor := c.head.floorSeq
 	if upto <= floor {
@@ -150,7 +152,7 @@ func deleteRows(t *txn, c *conversation, table byte, from, to uint64) {
 	deleteBetween(t, c.scope.Number(nil, table, from), c.scope.Number(nil, table, to))
 }
 
-// deleteBetween removes the rows in [lo, hi). Without such rows it writes nothing.
+// deleteBetween removes the rows in [lo, hi). If the range has no rows, it writes nothing.
 func deleteBetween(t *txn, lo, hi []byte) {
 	keys := keysOf(t, lo, hi, pointDeletes+1)
 	if len(keys) > pointDeletes {
@@ -173,7 +175,7 @@ func keysOf(t *txn, lo, hi []byte, limit int) [][]byte {
 }
 
 // trimExceptions deletes the rows that correct each user's unread count (see unread_exception.go), up to the new floor.
-// It keeps each user's last such row, which holds the running sum at the floor.
+// Within that range it keeps each user's last row, which holds the running sum at the floor.
 func trimExceptions(t *txn, c *conversation, users map[wire.UserID]bool, upto wire.Seq) {
 	if !c.info.Policy.Unread {
 		return
@@ -201,7 +203,7 @@ func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 }
 
 // The estimated CPU time of a trim, for [kernel.Txn.Spend]. These values decide where a sweep stops, so all replicas
-// must use the same ones.
+// must use the same values.
 const (
 	trimWork        = 300 * time.Microsecond
 	trimMessageWork = 2 * time.Microsecond
@@ -239,7 +241,8 @@ func sweepRetention(t *txn, headKey []byte) {
 	upto = c.trimCopies(t, upto)
 	c.trim(t, upto)
 	if next, ok := messageTime(t, c.scope, upto+1); ok {
-		// The new timer must be due later than the current one, which the sweep deletes afterwards.
+		// The sweep deletes the current timer after this function returns. The new timer must be due later than the
+		// current one, so that it is not deleted too.
 		due := max(c.info.expiryOf(next), now+1)
 		t.SetTimer(due, timerRetention, headKey)
 	}

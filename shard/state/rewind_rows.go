@@ -11,29 +11,30 @@ import (
 // If a clock was far ahead, a shard stores data with times in the future. A [kernel.Rewind] sets the shard's time back,
 // and this file repairs the rows afterwards.
 //
-// The repair treats future-dated data as if it had been written now. That is later than the real time of writing, so
-// nothing expires early. The repair never changes a time that retention uses, so a rewind to a wrong time cannot delete
-// history.
+// The repair treats future-dated data as if the data had been written at the time of the repair. That time is later
+// than the real time of writing, so nothing expires early. The repair never changes a time that retention uses, so a
+// rewind to a wrong time cannot delete history.
 //
-// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps never change, and
-// never decrease within a conversation. After a future-dated message, each new message's timestamp is 1 ms higher than
-// the last, until the clock catches up. Such a new message also stores its real time. So a message has three times:
+// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by timestamp. So timestamps never change,
+// and never decrease within a conversation. After a future-dated message, each new message gets a timestamp that is 1
+// ms higher than the previous message's, until the clock catches up. Such a new message also stores its real send time.
+// A message therefore has three times:
 //
 //   - Timestamp stays in the future. LeanCloud's protocols, queries by time, the order of search
 //     results and retention use it.
 //   - ShownTime is the real time for messages sent after the rewind. Quorate's own protocol and webhooks use it.
-//   - Arrived is also the real time for those messages. For earlier future-dated messages, the repair sets it to the
-//     time of the repair, but only in disappearing messages and in each conversation's newest 256. Lifetimes, the
-//     recall window, chat lists and push notifications use it.
+//   - Arrived is also the real time for messages sent after the rewind. For a future-dated message from before the
+//     rewind, the repair sets Arrived to the time of the repair. It does so only for disappearing messages and for each
+//     conversation's newest 256 messages. Lifetimes, the recall window, chat lists and push notifications use Arrived.
 //
 // The repair of other data depends on what its time means:
 //
-//   - Durations start again: mutes, bans, invites, ringing calls, streamed messages, and the time for which a
-//     disconnected user stays in a room. A mute's start is read from the conversation's log. If the log's stamps are
-//     still in the future, a mute that began after a rewind can be shortened, by at most the length of the clock's
-//     jump.
-//   - These times move to the present: those in chat lists, drafts and memberships, and the time up to which a user has
-//     seen their requests.
+//   - A period whose recorded start is in the future is restarted at the time of the repair. This applies to mutes,
+//     bans, invites, ringing calls, streamed messages, and the time for which a disconnected user stays in a room. A
+//     mute's start is read from the conversation's log. If the log's stamps are still in the future, a mute that began
+//     after a rewind can be shortened, by at most the length of the clock's jump.
+//   - Future times in chat lists, drafts and memberships move to the present. So does the time up to which a user has
+//     seen their join requests and friend requests.
 //   - The counts of daily active users for future days are added to today's, which may count a user twice.
 //   - Slow mode, room budgets, counters, read cursors and claims of unique values ignore a future time.
 //   - Scheduled messages, polls, audit records and an object's createdAt keep their times. The next
@@ -50,8 +51,8 @@ type storedRow struct {
 	rest  []byte
 }
 
-// scopedRepair adapts a function that takes a storedRow to a [kernel.RowRepair]. Both return how many other rows they
-// have read.
+// scopedRepair adapts a function that takes a storedRow to a [kernel.RowRepair]. Both functions return how many rows
+// they have read besides the row that they repair.
 func (t *txn) scopedRepair(repair func(*txn, *storedRow) int) kernel.RowRepair {
 	return func(key, value []byte) int {
 		scope, rest, err := kernel.SplitKey(key)
@@ -93,8 +94,8 @@ func (t *txn) unlessFuture(millis int64) int64 {
 	return millis
 }
 
-// repairNewestMessages corrects the arrival time of a conversation's newest messages, which decide its position in chat
-// lists.
+// repairNewestMessages corrects the arrival times of a conversation's newest messages. Those times decide the
+// conversation's position in chat lists.
 func repairNewestMessages(t *txn, r *storedRow) (visited int) {
 	if h, err := decodeHead(r.Value); err != nil || !t.InFuture(h.timestamp) {
 		t.Fail(err)
@@ -150,8 +151,8 @@ func repairMute(t *txn, r *storedRow) int {
 // muteLookBack is how many of a log's newest entries are scanned for the start of a mute.
 const muteLookBack = 10_000
 
-// repairedMuteEnd returns the new end of a mute, which restarts now if it began in the future. Only the log records
-// when it began.
+// repairedMuteEnd returns the new end of a mute. If the mute's recorded start is in the future, the mute is restarted
+// at the current time, with its original length. Only the conversation's log records the start.
 func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_ int64, visited int) {
 	if !t.InFuture(until) {
 		return until, 0
@@ -160,8 +161,8 @@ func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_
 		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
 			return visited < muteLookBack
 		}
-		// While the shard's time does not advance, log entries get increasing stamps that can exceed it. So the start
-		// is capped at the time from which the shard was rewound.
+		// While the shard's time does not advance, log entries still get increasing stamps, so a stamp can exceed the
+		// shard's time. The mute's start is therefore capped at the time that the shard had before the rewind.
 		if began := min(e.Stamp, t.Jumps().From); began < until && t.InFuture(began) {
 			until += t.Stamp - began
 		}

@@ -5,16 +5,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RepairTimer implements [kernel.Repairer]. It is called for each timer after the shard's time was set back, because a
-// clock had been ahead (see rewind_rows.go). It returns the timer's new due time, as do the functions below.
+// RepairTimer implements [kernel.Repairer]. If a clock has been ahead, the shard's time is set back (see
+// rewind_rows.go), and RepairTimer is then called for each timer. It returns the timer's new due time, as do the other
+// functions in this file.
 //
-// Durations that began in the future start again now. Times that users have chosen are kept, and so are those of
-// retention and expiry.
+// If a timer ends a period whose recorded start is in the future, that period is restarted at the current time. Due
+// times that users have chosen are kept. The due times of retention and expiry timers are kept too.
 func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 	t := &s.txn
 	switch w.Kind {
 	case timerListing, timerRemove, timerTopics, timerPeopleLog:
-		return t.Stamp // fire now: the timer's handler checks itself what is due
+		return t.Stamp // fire now: the timer's handler determines what is really due
 	case timerCounters:
 		return repairCounters(t, w)
 	case timerDisappear:

@@ -17,8 +17,9 @@ const (
 	maxAttributeBytes = 16 << 10 // of all keys and values
 )
 
-// SetAttributes changes a conversation's attributes atomically. Attributes are versioned key-value pairs, and use the
-// same type as those of a message ([Extension]). Result.Offset is the new version of the attributes that were set.
+// SetAttributes changes a conversation's attributes atomically. Attributes are versioned key-value pairs. They use the
+// type [Extension], like the key-value pairs of a message. Result.Offset is the new version of the attributes that were
+// set.
 type SetAttributes struct {
 	Conversation wire.ConversationID
 	Changes      []Extension
@@ -129,9 +130,9 @@ func attributeBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &row) == nil && row.By == user
 }
 
-// logAttributeErased runs after the erasure of a user has deleted one of their attributes. It appends a log entry
-// without changes, which makes readers reload all attributes. The entry leaves out the key, which the erased user may
-// have chosen.
+// logAttributeErased runs after the erasure of a user has deleted an attribute that this user had set. It appends a log
+// entry that lists no changes. Such an entry makes readers reload all attributes. The entry leaves out the attribute's
+// key, because the erased user might have chosen that key.
 func logAttributeErased(c roster, _ *RowOwner, _ []byte) {
 	if c.head.flags&headGone == 0 {
 		c.appendRoomEntry(c.t, "", EntryAttributes, &extensionList{})

@@ -9,11 +9,12 @@ import (
 // limit of messages a second.
 const OverBudget = "the room is over its message budget, and has dropped this"
 
-// BudgetUse is a leaky bucket that drains at the rate of a room's budget. The higher a message's
-// priority, the fuller the bucket may be, so under overload the highest priorities get the whole rate.
+// BudgetUse is a leaky bucket that drains at the rate of a room's budget. A message is accepted only while the bucket's
+// level is below a threshold, and a higher priority has a higher threshold. Under overload the level stays above the
+// lower thresholds, so the highest priorities get the whole rate.
 type BudgetUse struct {
 	Level  int64 // in thousandths of a message
-	Millis int64 // when it had that level
+	Millis int64 // when the bucket had that level
 }
 
 // Spend adds one message to the bucket, at the time now (in milliseconds). It returns false, and adds nothing, if the
@@ -35,9 +36,10 @@ func (c *conversation) isSubjectToBudget(user wire.UserID) bool {
 	return !c.info.Policy.Members && user != "" && user != c.info.Creator
 }
 
-// checkBudget refuses a message that exceeds a room's budget. Otherwise it returns the updated row, or nil if no budget
-// applies. The caller saves the row after all other checks have passed. The refusal has no retry time, because clients
-// would then queue the load that the room is shedding.
+// checkBudget refuses a message that exceeds a room's budget. Otherwise it returns the room's settings with the message
+// added to their bucket, or nil if no budget applies. The caller saves the settings after all other checks have passed.
+//
+// The refusal has no retry time. Given a retry time, clients would queue the messages that the room is trying to shed.
 func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*roomSettings, kernel.Result) {
 	if !c.isSubjectToBudget(actor) {
 		return nil, kernel.Result{}
@@ -58,8 +60,8 @@ func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*room
 	return s, kernel.Result{}
 }
 
-// applyRateLimits applies the room's budget and slow mode (a minimum interval between one user's messages). It records
-// the message as sent, so it must be the last check of a send.
+// applyRateLimits applies the room's budget and slow mode (a minimum interval between one user's messages). If both
+// allow the message, they count it as sent. applyRateLimits must therefore be the last check of a send.
 func (c *conversation) applyRateLimits(t *txn, actor wire.UserID, p Priority) kernel.Result {
 	spent, r := c.checkBudget(t, actor, p)
 	if r.Refusal == kernel.None {

@@ -12,8 +12,8 @@ import (
 const (
 	maxCounters   = 20
 	maxCounterKey = 128
-	// maxViewerIncrement is the most that an ordinary user can add in one change. It does not apply to the room's
-	// writers, who may set counters freely: see [ConfigureRoom].
+	// maxViewerIncrement is the most that an ordinary user can add to a counter in one change. The limit does not apply
+	// to the room's writers, who are allowed to set counters to any value: see [ConfigureRoom].
 	maxViewerIncrement = 100
 	// counterLogMillis is the minimum interval between two [EntryCounters] in a conversation's log. Every viewer
 	// receives each entry, so frequent changes such as likes must be batched.
@@ -62,7 +62,7 @@ func loadCounters(r kernel.Reader, c *conversation) (row countersRow) {
 	return row
 }
 
-// CounterOp is what a change does to a counter. Its numbers are durable.
+// CounterOp is what a change does to a counter. Its numeric values are stored on disk.
 type CounterOp uint8
 
 // The operations on a counter.
@@ -84,7 +84,7 @@ func (c *CounterChange) fields(f *fieldCodec) {
 	enumField(f, &c.Op, counterOpEnd)
 }
 
-// ChangeCounters makes all of its changes, or none. Result.Data has the new values of those counters.
+// ChangeCounters makes all of its changes, or none. Result.Data has the new values of the counters that Changes names.
 type ChangeCounters struct {
 	Conversation wire.ConversationID
 	Changes      []CounterChange
@@ -152,8 +152,8 @@ func (c *CounterChange) applyTo(values map[string]int64, writer bool) kernel.Res
 	return kernel.Result{}
 }
 
-// save writes changed counters. It appends a log entry now if counterLogMillis have passed since the last one, and
-// otherwise sets a timer to do so.
+// save writes changed counters. If counterLogMillis have passed since the last [EntryCounters], it also appends such an
+// entry now. Otherwise it sets a timer that appends the entry later.
 func (r *countersRow) save(t *txn, c *conversation) {
 	switch due := t.unlessFuture(r.Logged) + counterLogMillis; {
 	case t.Stamp >= due:

@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// appendRoomEntry appends a change of attributes or counters to the conversation's log. It advances [Info.Patched], the
-// time of the last change. So event delivery finds the entry when it catches up, and [EndIdle] does not delete the
-// conversation as idle.
+// appendRoomEntry appends a change of attributes or counters to the conversation's log. It also advances
+// [Info.Patched], the time of the last change, for two reasons. Event delivery uses that time to find new entries when
+// it catches up. And a recent change keeps [EndIdle] from deleting the conversation as idle.
 func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind, changed encodable) wire.Offset {
 	c.trimWithoutMessages(t)
 	c.info.Patched = c.info.nextChangeTime(t.Stamp)
@@ -16,11 +16,12 @@ func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind
 	return c.appendAs(t, actor, &Entry{Kind: kind, Stamp: c.info.Patched, Changed: encodeRow(changed)})
 }
 
-// trimWithoutMessages deletes the expired entries of a log that has no messages. Retention normally deletes entries
-// only together with a later message. So the log of a room in which only counters change would grow for ever.
+// trimWithoutMessages deletes the expired entries of a log that has no messages. Retention normally deletes an entry
+// only when it deletes a later message. Without this function, the log of a room in which only counters change would
+// grow for ever.
 //
-// From format level 16 it leaves the deletion to a timer. Only a timer's handler has [kernel.Txn.TrustedTime], which
-// keeps a wrong clock from deleting data early.
+// From format level 16 the function leaves the deletion to a timer. The deletion should go by [kernel.Txn.TrustedTime],
+// which keeps a wrong clock from deleting data early, and only a timer's handler has that time.
 func (c *conversation) trimWithoutMessages(t *txn) {
 	if !t.AtLevel(16) || mutant.On(mutant.RoomTrimsByStamp) {
 		const atOnce = 4 // more than the one entry being added, so that a backlog shrinks

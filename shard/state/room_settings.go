@@ -9,8 +9,8 @@ import (
 // maxBudget is the highest value of a room's budget, which is its limit of messages a second.
 const maxBudget = 10_000
 
-// roomSettings is the row that [ConfigureRoom] writes. It is separate from the conversation's [Info], because every
-// message rewrites it if the room has a budget.
+// roomSettings is the row that [ConfigureRoom] writes. If the room has a budget, every message that counts against the
+// budget rewrites this row. That is why the row is separate from the conversation's [Info].
 type roomSettings struct {
 	Budget     uint32    // messages a second; 0: no limit
 	HasWriters bool      // Writers is set; if false, the users with [MayChange] are the writers
@@ -72,7 +72,7 @@ func (c *ConfigureRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 		s.HasWriters, s.Writers = true, c.Writers
 	}
 	s.save(t, conv)
-	// No log entry is appended, because it would make every viewer reload the policy.
+	// No log entry is appended, because an entry would make every viewer reload the policy.
 	return kernel.Result{Timestamp: t.Stamp}
 }
 

@@ -5,8 +5,8 @@ import "github.com/quorate/quorate/wire"
 // rowKind declares what erasure, export, deletion, retention and restore do to the rows of one table. Tests fail if a
 // field is missing or does not match the behavior.
 //
-// There is no field for a split or merge of shards, because a row always moves with its slot. The exceptions are the
-// rows of event delivery (see outlet.Inherit) and the shard's own record.
+// There is no field for a split or merge of shards, because rows simply move with their slot. Only the rows of event
+// delivery (see outlet.Inherit) and the shard's own record do not.
 type rowKind struct {
 	name         string // the table's constant, without "table"
 	owner        owner
@@ -16,12 +16,13 @@ type rowKind struct {
 	conversation rule       // when a conversation is destroyed, expires or is erased
 	retention    rule       // when messages are trimmed, or time passes
 
-	// scrub, if set, removes from a value any copy of data that an erasure has deleted, such as a quote of an erased
-	// message. It returns the new value, or nil if there was nothing to remove. It applies from format level 11.
+	// scrub is optional. When an erasure deletes data, scrub removes any copy of that data from a row's value, such as
+	// a quote of an erased message. It returns the new value, or nil if there was nothing to remove. It applies from
+	// format level 11.
 	scrub func(s *scrubber, o *RowOwner, value []byte) []byte
 }
 
-// owner is what a row belongs to. It determines which id comes after the app's id in the row's key.
+// owner is what a row belongs to. The owner determines which id comes after the app's id in the row's key.
 type owner uint8
 
 const (
@@ -44,12 +45,12 @@ const (
 // userRule says what the erasure of a user does to a row. A row that the user owns is deleted. In
 // any other row, the user's id is replaced by [Erased].
 type userRule struct {
-	// owns reports whether the row belongs to the user. It is nil if no row of this kind does.
+	// owns reports whether the row belongs to the user. The field is nil if rows of this kind never belong to a user.
 	owns func(o *RowOwner, value []byte, user wire.UserID) bool
-	// remove deletes a row that the user owns, if the conversation must also be updated, for example its member count.
-	// If remove is nil, the row is simply deleted.
+	// remove deletes a row that the user owns. Set it if the deletion must also update the conversation, for example
+	// the conversation's member count. If remove is nil, the row is simply deleted.
 	remove func(c roster, user wire.UserID)
-	// afterRemove, if set, corrects other rows of the conversation.
+	// afterRemove, if set, corrects other rows of the conversation after the user's row is deleted.
 	afterRemove func(c roster, o *RowOwner, value []byte)
 
 	// names decodes a value and returns the user ids in it. nil: there are none to replace.
@@ -75,10 +76,11 @@ const (
 	keep action = iota + 1 // valid for both the deletion of a conversation and retention
 
 	// Actions for the deletion of a conversation. Replicas compare a hash of all their writes, and each way of deleting
-	// writes something different. So an existing table must keep its action. A new table must use deleteIfPresent:
-	// without rows it writes nothing, just like an older release without the table.
+	// writes something different. So an existing table must keep its action, or replicas on different releases would
+	// get different hashes. A new table must use deleteIfPresent. That action writes nothing if the table has no rows,
+	// which matches an older release that lacks the table.
 	deleteAsRange       // one range deletion, even if there are no rows
-	deleteIfImported    // the same, but only in an imported conversation
+	deleteIfImported    // like deleteAsRange, but only in an imported conversation
 	deleteIfPresent     // deletes the rows that exist
 	deleteByOwnCode     // [conversation.deleteTables] has a step for this table; below format level 11 it acts like keepUntilErased
 	deleteLast          // the table's only row is deleted after all other rows
@@ -96,9 +98,9 @@ func kept(why string) rule { return rule{keep, why} }
 
 func notOfConversation() rule { return kept("it does not refer to a conversation") }
 
-// undeclaredRows has defaults for the table bytes that [rowTable] lacks. No command creates such rows, but [Restore]
-// accepts them from a backup. Earlier releases handle them according to the range of their table byte, so this release
-// must do the same to keep replicas equal.
+// undeclaredRows has defaults for the table bytes that [rowTable] lacks. No command creates rows with such a table
+// byte, but [Restore] accepts them from a backup. Earlier releases handle such a row according to the numeric range
+// that its table byte is in. This release must do the same, so that replicas stay equal.
 //
 //nolint:gochecknoglobals // a lookup table
 var undeclaredRows = [...]struct {

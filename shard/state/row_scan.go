@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// scanAfter scans the rows with a prefix, and calls f with the rest of each key and its value. It starts behind the key
-// that consists of prefix and afterName, or at the first row if afterName is empty.
+// scanAfter scans the rows whose keys have a prefix. For each row, it calls f with the part of the key after the
+// prefix, and with the value. The scan starts after the key that consists of prefix and afterName, or at the first row
+// if afterName is empty.
 func scanAfter[S ~string](r kernel.Reader, prefix []byte, afterName S, f func(rest S, value []byte) bool) {
 	lo := prefix
 	if afterName != "" {
@@ -25,8 +26,9 @@ func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
 	return n
 }
 
-// deleteAll removes the rows with a prefix. If there are none it writes nothing. Replicas compare their writes, so this
-// one then stays equal to a replica on an older release, which never deletes such rows.
+// deleteAll removes the rows whose keys have a prefix. If there are no such rows, it writes nothing. That matters
+// because replicas compare their writes, and a replica on an older release never deletes such rows. By writing nothing,
+// this replica stays equal to that one.
 func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
 
 // marker is the value of a row whose key holds all of its data.

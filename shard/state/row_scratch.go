@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Arguments to the methods of the interfaces [kernel.Reader] and [encodable] escape to the heap, and handling one
-// message uses about a hundred keys and rows. The helpers in this file let hot paths keep keys and rows on the stack,
-// by copying them to pooled memory for the call.
+// Arguments to the methods of the interfaces [kernel.Reader] and [encodable] escape to the heap. That is costly,
+// because handling one message uses about a hundred keys and rows. The helpers in this file let hot paths keep keys and
+// rows on the stack. Each helper copies its argument to pooled memory, and passes the copy to the interface method.
 
-// keyBuffer is large enough for most keys. Appending a longer key moves it to the heap.
+// keyBuffer is large enough for most keys. Appending a key that does not fit allocates on the heap.
 type keyBuffer [192]byte
 
 //nolint:gochecknoglobals // pools of zero values

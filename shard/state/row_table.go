@@ -2,12 +2,13 @@ package state
 
 import "github.com/quorate/quorate/shard/kernel"
 
-// rowTable declares every kind of row in a shard's state. It is indexed by the byte in a row's key that names its table
-// (see key.go). It drives the erasure and the export of a user, the deletion of a conversation, retention, and
-// restores. [rowKind] explains the fields. The strings in a declaration only document why a rule is correct.
+// rowTable declares every kind of row in a shard's state. The array is indexed by the table byte, the byte in a row's
+// key that identifies the row's table (see key.go). The declarations drive the erasure and the export of a user, the
+// deletion of a conversation, retention, and restores. [rowKind] explains the fields. The strings in a declaration only
+// document why a rule is correct.
 //
-// Other packages do not export their table bytes, so those appear here as numbers. A test compares them with those
-// packages' source.
+// Other packages do not export the constants for their table bytes, so their tables appear here as numbers. A test
+// compares the numbers with the source code of those packages.
 //
 // Changing an existing declaration needs a new format level: replicas of older releases apply the same commands and
 // must write the same bytes.

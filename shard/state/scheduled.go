@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A scheduled message is stored in a row of its conversation until it is due. One command deletes the row and sends the
-// message, so it is sent exactly once: see [SendScheduled].
+// A scheduled message is stored in a row of its conversation until the message is due. A single command both deletes
+// the row and sends the message, so the message is sent exactly once: see [SendScheduled].
 
 const (
 	maxScheduled = 100 // per sender and conversation, including failed messages
@@ -57,8 +57,8 @@ func (s *Scheduled) fields(f *fieldCodec) {
 	nestedSend(f, &s.Send)
 }
 
-// nestedSend encodes or decodes a [SendMessage] inside another record. The encoding gets a length prefix, because it
-// ends with optional fields.
+// nestedSend encodes or decodes a [SendMessage] inside another record. A SendMessage ends with optional fields, so its
+// encoding gets a length prefix that tells the decoder where it ends.
 func nestedSend(f *fieldCodec, c *SendMessage) {
 	var encoded []byte
 	if f.in == nil {
@@ -97,8 +97,9 @@ func (s *Scheduled) setSend(t *txn, send SendMessage) {
 	more.Quote, s.Send.More = "", &more
 }
 
-// resolved returns s.Send with the text of its quote filled in, unless the quoted message was edited. If the function
-// find returns nil for that message, the result is no longer a reply.
+// resolved returns s.Send with the text of its quote filled in. The quote stays empty if the quoted message has been
+// edited since s was scheduled. The function find looks up the message that s replies to. If find returns nil, the
+// result is an ordinary message instead of a reply.
 func (s *Scheduled) resolved(find func(wire.MessageID) *Message) SendMessage {
 	send := s.Send
 	if send.More == nil {
@@ -137,8 +138,8 @@ func loadScheduled(r kernel.Reader, s kernel.Scope, sender wire.UserID) (all []*
 	return all
 }
 
-// Scheduled returns a page of the reader's own scheduled messages after an id. Former members may call it too, so that
-// they can see why a message has failed.
+// Scheduled returns a page of the reader's own scheduled messages. The page starts after the given id. Former members
+// are allowed to call it too, so that they can see why a message has failed.
 func (s Asides) Scheduled(r Reader, after uint64) (page []*Scheduled, more bool, _ error) {
 	v, err := s.View()
 	if err != nil {

@@ -37,8 +37,8 @@ func (l *scheduleList) add(s *Scheduled) {
 	l.setFilesExpiry(s, s.At+failedMillis)
 }
 
-// remove deletes a scheduled message. Its files then expire in a day unless another message uses them, like new
-// uploads.
+// remove deletes a scheduled message. The message's files are then treated like new uploads: they expire in a day,
+// unless another message uses them.
 func (l *scheduleList) remove(s *Scheduled) {
 	l.all = slices.DeleteFunc(l.all, func(other *Scheduled) bool { return other == s })
 	l.t.Delete(l.key(s))
@@ -56,8 +56,8 @@ func (l *scheduleList) setFilesExpiry(s *Scheduled, until int64) {
 	}
 }
 
-// sendOf returns the command that sends a scheduled message. If the actor can no longer see the message that it replies
-// to, the reply and the quote are dropped.
+// sendOf returns the command that sends a scheduled message. If the scheduled message is a reply, and the actor can no
+// longer see the original, the command sends an ordinary message without the quote.
 func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	return s.resolved(func(id wire.MessageID) *Message {
 		_, m, _ := findVisibleMessage(l.t, l.t.Header, s.Send.Conversation, id)
@@ -65,7 +65,7 @@ func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	})
 }
 
-// notify reports a change of the list to the sender's user log, to which all their devices subscribe.
+// notify reports a change of the list to the sender's user log, to which all of the sender's devices subscribe.
 func (l *scheduleList) notify() {
 	if l.sender != "" {
 		failed := slices.ContainsFunc(l.all, func(s *Scheduled) bool { return s.Refusal != kernel.None })

@@ -13,11 +13,12 @@ import (
 // resendMillis is the interval at which a due message's timer fires until a [SendScheduled] is applied.
 const resendMillis = 5000
 
-// SendScheduled sends one user's scheduled messages that are due, in the order of their times. That user is the
-// command's actor. It is idempotent.
+// SendScheduled sends one user's scheduled messages that are due, in the order of their due times. That user is the
+// command's actor. The command is idempotent.
 //
-// A timer cannot send them itself, because the app's settings and the user's ban are not in the conversation's slot.
-// The leader looks them up when the timer fires, and passes them in this command.
+// A timer's handler cannot send the messages, because the app's settings and the user's ban are not in the
+// conversation's slot. The leader looks up the settings and the ban when the timer fires, and passes them in this
+// command.
 type SendScheduled struct {
 	Conversation   wire.ConversationID
 	Banned, Erased bool      // whether the sender is banned from the app, or erased
@@ -73,8 +74,8 @@ func (c *SendScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// send sends a message that was removed from the list. If the send is refused, the message is put back as postponed or
-// failed.
+// send sends a message that was removed from the list. If the send is refused, the message is put back into the list.
+// It is postponed if the refusal is temporary, and marked as failed otherwise.
 func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Scheduled) {
 	t, r := list.t, kernel.Refuse(kernel.BannedUser, "the app has banned the sender")
 	if !c.Banned {
@@ -92,7 +93,7 @@ func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Schedule
 	list.add(s)
 }
 
-// sendOnce sends a message, unless one with its client id was sent within the last day.
+// sendOnce sends a message, unless a message with the same client id was sent within the last day.
 func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
 	if send.setRules(c.Rules); c.Face != nil {
 		send.More.Face = *c.Face
@@ -102,7 +103,7 @@ func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
 		return apply()
 	}
 	r := t.Once(t.Scope, conversationResultTables(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
-	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // an idempotency key can outlive its day while the clock is in doubt; honoring such a key would drop the message silently
+	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // while the clock is in doubt, an idempotency key can be kept for over a day; honoring so old a key would drop the message silently
 		return apply()
 	}
 	return r
@@ -126,11 +127,12 @@ func ScheduledSender(w kernel.Timer) (_ Reader, ok bool) {
 	return Reader{s.App, wire.ConversationID(s.Root), sender}, err == nil && in.Err() == nil
 }
 
-// sweepScheduled handles a scheduled message's timer. For a due message it only sets the timer again, so that the
-// leader retries [SendScheduled]. It deletes a message that failed more than failedMillis ago.
+// sweepScheduled handles a scheduled message's timer. If the message is due, sweepScheduled only sets the timer again,
+// so that the leader retries [SendScheduled]. If the message failed more than failedMillis ago, sweepScheduled deletes
+// the message.
 func sweepScheduled(t *txn, w kernel.Timer) {
 	var s Scheduled
-	switch of, ok := ScheduledSender(w); {
+	switch sender, ok := ScheduledSender(w); {
 	case !ok || !loadRow(t, w.Row, &s) || s.due() > t.Stamp:
 	case s.Refusal == kernel.None:
 		t.SetTimer(t.Stamp+resendMillis, timerScheduled, w.Row)
@@ -138,6 +140,6 @@ func sweepScheduled(t *txn, w kernel.Timer) {
 		t.SetTimer(t.Stamp+dayMillis, timerScheduled, w.Row)
 	default:
 		t.Delete(w.Row)
-		t.scheduleList(conversationScope(of.App, of.Conversation), of.User).notify()
+		t.scheduleList(conversationScope(sender.App, sender.Conversation), sender.User).notify()
 	}
 }

@@ -13,10 +13,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A search filter summarizes a full block of a conversation's messages, so that a search can skip blocks without a
-// match. Building one needs Unicode tables, which differ between Go releases and so must not be used while applying
-// commands. Therefore the leader builds the filter, and this package treats it as opaque data. This package keeps one
-// invariant: a stored filter was built from the block as it is now. The row is | version (1 byte) | data |.
+// A search filter summarizes a full block of a conversation's messages, so that a search can skip the blocks that have
+// no match. Building a filter needs Unicode tables. Those tables differ between Go releases, so replicas might diverge
+// if they used the tables while applying commands. Therefore the leader builds the filter, and this package treats the
+// filter as opaque data.
+//
+// This package keeps one invariant: a stored filter always matches the current contents of its block. The row is |
+// version (1 byte) | data |.
 
 // SearchBlockMessages is how many consecutive messages share a filter.
 const SearchBlockMessages = 32
@@ -38,8 +41,8 @@ type SearchFilter struct {
 
 func (s *SearchFilter) fields(f *fieldCodec) { f.values(&s.First, &s.Digest, &s.Data) }
 
-// StoreSearchFilters stores filters. It leaves out those whose messages have changed or are gone.
-// Result.Count is how many it has stored.
+// StoreSearchFilters stores filters. It skips a filter if the messages of its block have changed since the filter was
+// built, or are gone. Result.Count is the number of filters that were stored.
 type StoreSearchFilters struct {
 	Conversation wire.ConversationID
 	Filters      []SearchFilter
@@ -104,15 +107,15 @@ func (c *conversation) dropSearchFilter(t *txn, seq wire.Seq) {
 	}
 }
 
-// dropOutdatedSearchFilter is called before a stored message is replaced by m. It deletes the block's filter if the
-// change can affect it. Reactions, votes and pins cannot.
+// dropOutdatedSearchFilter is called before a stored message is replaced by m. It deletes the filter of the message's
+// block if the change can affect that filter. Reactions, votes and pins never affect a filter.
 func (c *conversation) dropOutdatedSearchFilter(t *txn, m *Message) {
 	if c.hasSearchFilter(t, m.Seq) && !m.hasSameSearchFields(loadMessage(t, c.scope, m.Seq)) {
 		t.Delete(searchFilterKey(c.scope, SearchBlockOf(m.Seq).From))
 	}
 }
 
-// hasSameSearchFields reports whether m and old are equal in all fields on which a filter may depend.
+// hasSameSearchFields reports whether m and old are equal in all fields on which a filter is allowed to depend.
 func (m *Message) hasSameSearchFields(old *Message) bool {
 	return old != nil && m.From == old.From && m.Timestamp == old.Timestamp && m.Deleted == old.Deleted && m.Recalled == old.Recalled &&
 		m.ContentType == old.ContentType && bytes.Equal(m.Body, old.Body) && slices.Equal(m.Targets, old.Targets)
