@@ -15,16 +15,17 @@ type Disk interface {
 	AfterSync(f func())
 }
 
-// holdCommit limits the commit index that a leader announces to the entries that it has synced. Raft counts the
-// leader's own copy as soon as it is written, so an unsynced entry may be one copy short of a quorum.
+// holdCommit lowers the commit index in a leader's request, so that the index covers only entries that the leader has
+// synced. Raft counts the leader's own copy of an entry toward the quorum as soon as that copy is written. Until the
+// sync, the entry might therefore be one durable copy short of a quorum.
 func holdCommit(m *raft.AppendEntriesRequest, disk Disk) {
 	if disk != nil && !mutant.On(mutant.CommitBeforeSync) { // a planted bug, see package mutant
 		m.LeaderCommitIndex = disk.Synced(m.LeaderCommitIndex)
 	}
 }
 
-// holdResponse delays a follower's response to an append until its log is synced. This also applies to an append that
-// wrote nothing, because it may repeat entries that are not synced yet.
+// holdResponse delays a follower's response to an append until the follower's log is synced. This also applies to an
+// append that wrote nothing, because such an append might repeat entries that are not synced yet.
 func holdResponse(disk Disk, respond func()) {
 	if disk == nil || mutant.On(mutant.AnswerBeforeSync) { // a planted bug, see package mutant
 		respond()

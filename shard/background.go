@@ -8,20 +8,26 @@ const (
 	backgroundDelay = 100 * time.Millisecond
 
 	// Queue keys with this prefix mark background commands. A command that is forwarded to another node carries its
-	// key, so the prefix must not change. An older node that does not recognize the prefix proposes the command at
-	// once.
+	// queue key, so all releases must use the same prefix. A node whose release predates the prefix proposes the
+	// command at once.
 	backgroundPrefix  = 0xb6c0_17d3_5e9a_0000
 	backgroundJobMask = 0xffff // masks the bits of a key that hold the hash of the job's name
 )
 
 // BackgroundKey returns the queue key that a job passes to [Replica.Submit] for commands that no user waits for. Such a
-// background command is added to the shard's next Raft entry. It causes an entry of its own only after 100 ms, or when
-// the waiting commands fill an entry. It keeps its position among the other commands.
+// background command is added to the shard's next Raft entry, and keeps its position among the other commands. If only
+// background commands are waiting, they are proposed after 100 ms, or as soon as they fill an entry.
 //
-// Examples are cleanups, acknowledgements of changes sent between shards (the outbox), non-urgent updates of read and
-// delivery cursors, and updates of the cursor of a webhook that has caught up. Background commands do not count toward
-// overload or the latency metric. The delay has two costs. After a failover, up to 100 ms more of the events may be
-// delivered again. And on an idle shard, the next event or timer may be 100 ms late.
+// Examples of background commands are:
+//
+//   - cleanups;
+//   - acknowledgements of changes that were sent between shards (the outbox);
+//   - non-urgent updates of read and delivery cursors;
+//   - updates of the cursor of a webhook that has caught up.
+//
+// Background commands do not count toward overload or the latency metric. Delaying them has two costs. First, a
+// webhook's stored cursor lags by up to 100 ms more, so a failover might repeat the delivery of that many more events.
+// Second, on an idle shard, the next event or timer might be 100 ms late.
 func BackgroundKey(job string) uint64 { return backgroundPrefix | KeyOf("", job)&backgroundJobMask }
 
 // IsBackground reports whether a key is from [BackgroundKey].

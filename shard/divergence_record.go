@@ -14,11 +14,12 @@ import (
 // different rows.
 type Difference struct {
 	Others []wire.NodeID `json:"others"` // nodes whose replicas differ from this one
-	// The field After is the last log index at which the replica is known to have matched one of the others, or 0 if
-	// there is none. The field At is the first index at which it is known to differ.
+	// The field After is the last log index at which this replica is known to have matched one of the others, or 0 if
+	// there is no such index. The field At is the first index at which this replica is known to differ.
 	After uint64 `json:"after"`
 	At    uint64 `json:"at"`
-	// Tie means that equally many replicas agree and disagree, so no majority decides which is correct.
+	// Tie means that equally many replicas agree and disagree with this one, so no majority decides which side is
+	// correct.
 	Tie bool `json:"tie,omitempty"`
 	// Trusted means that this replica was declared the correct one and is in service.
 	Trusted bool `json:"trusted,omitempty"`
@@ -36,8 +37,8 @@ func (d *Difference) String() string {
 	return text
 }
 
-// differenceKey is the stable store key that marks a replica as out of service. It is stored with the Raft log, so
-// rebuilding the replica removes it.
+// differenceKey is the key in Raft's stable store that marks a replica as out of service. The stable store is kept with
+// the Raft log, so rebuilding the replica removes the mark.
 const differenceKey = "OutOfService"
 
 const differenceVersion = 1

@@ -5,7 +5,8 @@
 // returns their results:
 //
 //   - fair_queue.go, proposer.go: commands wait in a bounded, fair queue, and one goroutine packs them into entries.
-//     One entry is in flight at a time. A second is proposed only when it is full.
+//     Normally one entry is in flight at a time. A second entry is proposed meanwhile only if the waiting commands fill
+//     it.
 //   - group_commit.go, session_rates.go, background.go: how long a command waits to be batched with other commands of
 //     its shard and of the node's other shards.
 //   - fsm.go: the raft.FSM. It passes entries to the state machine, and depends on neither the replica nor the content
@@ -13,8 +14,8 @@
 //   - leadership.go, leader_transfer.go: leader tracking, leadership transfer, and the Raft barrier with which a new
 //     leader waits until all earlier entries are applied.
 //   - linearizable_read.go, leader_confirmation.go: strong (linearizable) reads. All waiting reads share one
-//     confirmation that this replica is still the leader. Only heartbeats and entries sent after the reads began count
-//     toward it.
+//     confirmation that this replica is still the leader. Only heartbeats and entries that were sent after the reads
+//     began count toward that confirmation.
 //   - snapshot_log_compaction.go: when the Raft log is truncated, based on its size in bytes.
 //   - hash_checkpoints.go, scrub.go: detection of diverged replicas and of disk corruption.
 //

@@ -7,19 +7,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrOverloaded is the outcome of a command that was refused at once because
-// the queue, or one conversation's share of it, is full. It was not proposed.
+// ErrOverloaded is the outcome of a command that was refused at once because the queue was full, or because the
+// command's conversation had used up its share of the queue. The command was not proposed.
 var ErrOverloaded = errors.New("shard: too many commands are waiting")
 
-// ErrUncertain is the outcome of a command that was passed to Raft, but whose result is unknown: it may still be
-// applied. Only a command that is harmless when repeated may be proposed again.
+// ErrUncertain is the outcome of a command that was passed to Raft, but whose result is unknown. The command might
+// still be applied, so proposing it again is safe only if repeating it is harmless.
 var ErrUncertain = errors.New("shard: outcome unknown")
 
 // ErrClosed is returned by calls on a closed replica. A command that gets it was not proposed.
 var ErrClosed = errors.New("shard: replica is closed")
 
-// ErrStorageFull is the outcome of a command while the node's disk is nearly
-// full. It was not proposed.
+// ErrStorageFull is the outcome of a command while the node's disk is nearly full. The command was not proposed.
 var ErrStorageFull = errors.New("shard: storage is full")
 
 // ErrTooLarge is the outcome of a command that does not fit into an entry.

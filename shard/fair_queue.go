@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Outcome is the final status of a command. It holds either a result that all replicas agree on, which may be a
-// refusal, or an error local to this replica.
+// Outcome is the final status of a command. It holds either a result or an error. All replicas agree on a result, which
+// might be a refusal. An error is local to this replica.
 type Outcome struct {
 	Result kernel.Result
 	Err    error

@@ -23,7 +23,7 @@ type Machine interface {
 	Record() kernel.Record
 	// Settle writes all buffered rows of applied entries to the store.
 	Settle() error
-	// Reload reads that position from the store again, after a snapshot has replaced the rows.
+	// Reload reads the state's position in the Raft log from the store again, after a snapshot has replaced the rows.
 	Reload() error
 }
 
@@ -36,8 +36,8 @@ type installer interface {
 // errStopped is returned once the state machine has failed.
 var errStopped = errors.New("shard: the state machine has stopped")
 
-// fsm adapts a Machine to Raft and tracks its progress. Raft calls all its methods from one goroutine. Only
-// snapshot.Persist runs on another.
+// fsm adapts a Machine to Raft and tracks the Machine's progress. Raft calls all methods of fsm from one goroutine.
+// Only snapshot.Persist runs on another goroutine.
 type fsm struct {
 	machine  Machine
 	progress *progress
@@ -99,9 +99,9 @@ func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 	f.progress.advance(logs[len(logs)-1].Index, len(logs), bytes)
 }
 
-// awaitDisk waits until the log is durable up to index. The state must not get ahead of the log, which is replayed
-// after a crash. On a leader this also delays the results, because Raft has already counted this disk toward its
-// quorum.
+// awaitDisk waits until the Raft log is durable up to index. The state must not get ahead of the log, because the log
+// is replayed after a crash. On a leader, the wait also holds back the commands' results. That is needed because Raft
+// counts the leader's copy toward the quorum before that copy is synced.
 func (f *fsm) awaitDisk(index uint64) {
 	if f.await != nil && !mutant.On(mutant.ApplyBeforeSync) && f.await(index) != nil { // a planted bug, see package mutant
 		f.stopped = true // the stores have already reported the error
@@ -132,8 +132,9 @@ func (f *fsm) fail(err error) error {
 // Apply implements raft.FSM. raft calls ApplyBatch instead.
 func (f *fsm) Apply(l *raft.Log) any { return f.ApplyBatch([]*raft.Log{l})[0] }
 
-// Snapshot implements raft.FSM. The state is already on disk, so no data is copied. Instead, the snapshot store makes
-// everything applied so far durable when the sink is closed. Raft truncates its log only after that.
+// Snapshot implements raft.FSM. The state is already on disk, so no data is copied. Instead, when Raft closes the
+// snapshot's sink, the snapshot store makes all applied entries durable in the state. Raft truncates its log only after
+// that.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if f.stopped {
 		return nil, errStopped

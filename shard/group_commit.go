@@ -6,23 +6,29 @@ import (
 	"time"
 )
 
-// Beat is a node's group commit: the shards that the node leads propose at the same moment. Their appends then share
-// one network write to each follower and one sync on each disk. Those are most of the cost of a round, which is the
-// replication of one Raft entry. Each such moment begins a cycle, which ends when all its rounds have completed.
+// Beat is a node's group commit. It makes all shards that the node leads propose their Raft entries at the same moment.
+// Their appends then share one network write to each follower and one sync on each disk.
 //
-//   - At low load there are no cycles, and nothing waits.
+// A round is the replication of one Raft entry. Network writes and syncs are most of a round's cost. A cycle is a set
+// of rounds that begin together, and it ends when all those rounds have completed.
+//
+// Each command has one of three priorities. A command is paced if its client session sends at a low rate. A command is
+// prompt if its session sends at a high rate, or if it has no session. Server API calls, sign-ins and deliveries
+// between shards have no session. A background command is one with a [BackgroundKey], and waits at any load. The wait
+// of paced and prompt commands depends on the load:
+//
+//   - At low load there are no cycles, and these commands do not wait.
 //   - At moderate load and above, paced commands wait for the next cycle, which begins 12 to 25 ms after the previous
-//     one. A command is paced if its client session sends at a low rate. If a prompt command enters the same queue, the
-//     paced ones are proposed with it.
+//     cycle began. If a prompt command enters the same queue, the paced commands are proposed with it.
 //   - At high load prompt commands wait too, so that the senders of the previous cycle have time to send their next
-//     commands. The wait ends when as many commands are queued as that cycle had, or after 1.5 times its duration.
+//     commands. The wait ends when as many commands are queued as the previous cycle had, or after 1.5 times that
+//     cycle's duration.
 //
-// Commands from high-rate sessions are prompt. So are commands without a session, such as server API calls, sign-ins
-// and deliveries between shards. Commands with a [BackgroundKey] wait at any load. These priorities decide only when an
-// entry is proposed. The entry takes all waiting commands in their order, and a full entry never waits.
+// The priorities decide only when an entry is proposed. The entry takes all waiting commands in their order, and a full
+// entry never waits.
 //
-// Each node has its own cycles. Synchronising them across nodes is slower, because the CPUs idle while
-// all disks sync.
+// Each node has its own cycles. Cycles that are synchronised across nodes are slower, because the CPUs idle while all
+// disks sync.
 type Beat struct {
 	sessions sessionRates
 
@@ -52,7 +58,8 @@ const (
 	intervalPerCommand = time.Millisecond
 	// maxInterval bounds every wait, including the wait for a stuck shard.
 	maxInterval = 25 * time.Millisecond
-	// delayPercent bounds the delay of prompt commands after a cycle, relative to its duration.
+	// delayPercent bounds how long prompt commands wait after a cycle has ended, as a percentage of that cycle's
+	// duration.
 	delayPercent = 150
 )
 
@@ -60,7 +67,7 @@ const (
 type priority uint8
 
 const (
-	priorityPrompt     priority = iota // its sender may be waiting to send the next one
+	priorityPrompt     priority = iota // the command's sender might be waiting for the result before it sends its next command
 	priorityPaced                      // its session sends at a low rate; see sessionRates
 	priorityBackground                 // see BackgroundKey
 )
@@ -159,8 +166,8 @@ func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok boo
 	return cycle, true
 }
 
-// pacesLocked reports whether the commands in d must wait for the interval between cycles. They must if none of them is
-// prompt and the load is at least moderate.
+// pacesLocked reports whether the commands in d must wait for the interval between cycles. They must wait if none of
+// them is prompt and the load is at least moderate.
 func (b *Beat) pacesLocked(d demand, now time.Time) bool {
 	return d.prompt == 0 && b.mu.moderate.exceeded(now)
 }
@@ -176,7 +183,7 @@ func (b *Beat) addCommand(p *participant, prio priority) {
 	b.mu.queued.add(prio, 1)
 	switch {
 	case prio == priorityPrompt && p.queued.prompt == 1:
-		p.wake() // it calls join again, and then waits less or not at all
+		p.wake() // the participant calls join again, and a prompt command shortens or ends its wait
 	case b.mu.queued.prompt > 0 && b.refilledLocked():
 		b.scheduleLocked(time.Now())
 	}

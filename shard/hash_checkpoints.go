@@ -9,7 +9,7 @@ type Checkpoint struct {
 	Chain uint64
 }
 
-// A checkpoint is recorded every checkpointEvery entries. The newest checkpointsKept of them are kept in memory.
+// A checkpoint is recorded every checkpointEvery entries. The newest checkpointsKept checkpoints are kept in memory.
 const (
 	checkpointEvery = 1000
 	checkpointsKept = 64
@@ -48,8 +48,8 @@ func (r *ring) list() []Checkpoint {
 
 // Agreement is the result of comparing two replicas' checkpoints.
 type Agreement struct {
-	// Compared is the number of indexes that both lists contain. If it is 0, the comparison is inconclusive: one
-	// replica is far behind or has just started.
+	// Compared is the number of indexes for which both replicas have a checkpoint. If it is 0, the comparison is
+	// inconclusive: one replica is far behind or has just started.
 	Compared int
 	// Upto is the highest index at which both agree; 0 for none.
 	Upto uint64

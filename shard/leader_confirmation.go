@@ -12,9 +12,9 @@ import (
 // attempt to prove that is a numbered round. A node confirms a round if it responds in this leader's term to a request
 // that was sent after the round began.
 //
-// Raft's VerifyLeader is not enough: it counts any success that arrives after the call, even the response to a much
-// older request. After a process pause or during a leadership transfer, such a response may predate a new leader's
-// election, and would allow a stale read.
+// Raft's VerifyLeader is not enough: it counts any successful response that arrives after the call, even a response to
+// a request from long before the call. After a process pause or during a leadership transfer, such a response might
+// predate a new leader's election, and would allow a stale read.
 //
 // The wrapper also hides the transport's Close method. Otherwise Raft would close a transport that the replica does not
 // own.
@@ -38,8 +38,8 @@ func observeTransport(t raft.Transport, preVote raft.WithPreVote) *observedTrans
 	return &observedTransport{Transport: t, WithPreVote: preVote}
 }
 
-// pause stops or resumes waiting for responses, if the transport supports that. The transport is paused while Raft
-// shuts down.
+// pause makes the transport stop waiting for responses if the parameter on is true, and resume waiting otherwise. It
+// does nothing if the transport does not support pausing. The transport is paused while Raft shuts down.
 func (t *observedTransport) pause(on bool) {
 	p, ok := t.Transport.(pauser)
 	switch {
@@ -92,8 +92,8 @@ func (t *observedTransport) begin() uint64 {
 	return t.round.Add(1)
 }
 
-// fastest returns the voters that confirmed the newest round first. It returns at most as many as the leader needs,
-// besides itself, for a quorum.
+// fastest returns the voters that were the quickest to confirm the newest round. It returns at most as many voters as
+// the leader needs, besides itself, for a quorum.
 func (t *observedTransport) fastest(voters []raft.ServerID) (ids []raft.ServerID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

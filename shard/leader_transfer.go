@@ -42,8 +42,8 @@ func (r *Replica) transfer(to wire.NodeID) error {
 		return err
 	}
 	failed := &r.group.transport.transfers
-	// If an earlier transfer to this voter has failed, wait until replication to it resumes. One election timeout is
-	// enough, because even an idle leader sends an append within that time.
+	// If an earlier transfer to this voter has failed, wait until replication to the voter resumes. One election
+	// timeout is enough, because even an idle leader sends an append within that time.
 	if !failed.await(r.ctx, successor.ID, r.opts.ElectionTimeout) {
 		return fmt.Errorf("transfer leadership of shard %d to %q: replication to it has stalled since the last attempt", r.place.Shard, to)
 	}

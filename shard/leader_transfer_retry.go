@@ -11,9 +11,10 @@ import (
 // failedTransfers tracks the voters to which a leadership transfer has failed. Another transfer to such a voter must
 // wait until replication to that voter makes progress again.
 //
-// A transfer that times out leaves a request in a channel of capacity 1, which the voter's replication goroutine reads.
-// The next transfer blocks on that channel without a timeout, and Raft refuses all commands meanwhile. If the goroutine
-// exits before it reads the request, that transfer blocks forever.
+// A transfer that times out leaves a request in a channel of capacity 1. Raft's replication goroutine for the voter
+// reads that channel. Until the goroutine takes the old request, the next transfer blocks on the full channel without a
+// timeout, and Raft refuses all commands. If the goroutine exits before it takes the old request, the next transfer
+// blocks forever.
 type failedTransfers struct {
 	mu      sync.Mutex
 	stalled map[raft.ServerID]chan struct{} // closed when replication resumes
@@ -39,7 +40,8 @@ func (f *failedTransfers) resume(id raft.ServerID) {
 	}
 }
 
-// await waits up to limit until a transfer to the voter may start, and reports whether it may.
+// await waits until a transfer to the voter is allowed to start, but no longer than limit. It reports whether the
+// transfer is allowed.
 func (f *failedTransfers) await(ctx context.Context, id raft.ServerID, limit time.Duration) bool {
 	f.mu.Lock()
 	resumed := f.stalled[id]

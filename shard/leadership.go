@@ -140,7 +140,7 @@ func (r *Replica) refreshLeadership() {
 		r.workers.Go(func() { r.passBarrier(now.Term) })
 	}
 	if !now.Leads {
-		r.proposer.signal() // so that it rejects the queued commands
+		r.proposer.signal() // so that the proposer rejects the queued commands
 	}
 	if now != r.reported {
 		r.reported = now
@@ -177,8 +177,8 @@ func (r *Replica) passBarrier(term uint64) {
 	}
 }
 
-// barrier puts a barrier into the log and returns its index once everything
-// before it is applied.
+// barrier appends a barrier to the Raft log. It returns the barrier's index once all entries before the barrier are
+// applied.
 func (g *group) barrier() (uint64, error) {
 	instance, ok := g.enter()
 	if !ok {

@@ -28,8 +28,8 @@ type reads struct {
 	}
 	wake chan struct{} // cap 1
 
-	// nearest lists the followers that confirmed the last round first, within probeTimeout. Only the goroutine that
-	// runs the rounds uses it.
+	// nearest lists the followers that were the quickest to confirm the last round, provided that they did so within
+	// probeTimeout. Only the goroutine that runs the rounds uses this field.
 	nearest []raft.ServerID
 }
 
@@ -111,9 +111,9 @@ func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	// Raft's barriers and no-ops advance the commit index, but never reach the state machine. So waiting for the index
-	// of such an entry could block. None of them comes after this term's barrier, so it is safe to wait for any later
-	// index.
+	// Raft's barriers and no-ops advance the commit index, but never reach the state machine. The applied index does
+	// not advance for such an entry, so waiting for its index might block. This term's barrier is the last such entry,
+	// so it is safe to wait for any index after the barrier.
 	if commit > barrier {
 		if err := r.progress.wait(ctx, commit); err != nil {
 			return 0, closedIfDone(err)
@@ -123,8 +123,9 @@ func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	return min(commit, r.progress.applied.Load()), nil
 }
 
-// awaitReady waits until this replica, as the leader, has applied all entries of earlier terms. It returns the term,
-// and the index of the Raft barrier that proved it. It returns an error if this replica is not the leader.
+// awaitReady waits until this replica, as the leader, has applied all entries of earlier terms. It returns the current
+// term, and the index of the Raft barrier that proved that those entries are applied. It returns an error if this
+// replica is not the leader.
 func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err error) {
 	for {
 		_, changed := r.lead.watch()
@@ -144,13 +145,14 @@ func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err err
 }
 
 const (
-	// A committed entry also confirms leadership. Reads wait for the next entry only if it is expected to commit within
-	// entryWait. They give up after twice that time.
+	// A committed entry also confirms leadership. Reads wait for the next entry only if that entry is expected to
+	// commit within entryWait. The reads stop waiting after twice that time.
 	entryWait = 5 * time.Millisecond
 	// probeTimeout is how long reads wait for the nearest followers before they try all followers.
 	probeTimeout = 5 * time.Millisecond
-	// reverifyInterval is how long a round waits for fresh confirmations before it calls VerifyLeader again.
-	// VerifyLeader may have succeeded on responses to older requests.
+	// reverifyInterval is how long a round waits for fresh confirmations before it calls VerifyLeader again. Another
+	// call can be needed because VerifyLeader also succeeds on responses to requests from before the round, and such
+	// responses do not confirm the round.
 	reverifyInterval = 20 * time.Millisecond
 )
 
@@ -187,8 +189,9 @@ func leadsIn(instance *raft.Raft, term uint64) bool {
 	return instance.State() == raft.Leader && instance.CurrentTerm() == term
 }
 
-// awaitNextEntry reports whether an entry appended after the call has been applied. It waits only if one is about to be
-// proposed. An entry already in flight proves nothing, because its acknowledgements may predate the read.
+// awaitNextEntry reports whether an entry that was appended after the call has been applied. It waits only if an entry
+// is about to be proposed. An entry that is already in flight proves nothing, because its acknowledgements might
+// predate the read.
 func (r *Replica) awaitNextEntry(ctx context.Context, instance *raft.Raft) bool {
 	next := instance.LastIndex() + 1
 	if !r.opts.Beat.commitsWithin(&r.proposer.participant, entryWait) {

@@ -20,14 +20,15 @@ type Options struct {
 	ClockReady func() bool
 
 	// MaxPending and MaxPendingBytes limit the number and total size of the commands that have no outcome yet. The
-	// commands of one conversation or user (see [KeyOf]) may use a quarter of each. Beyond a limit, a command fails at
-	// once with ErrOverloaded, so that a slow disk causes errors for clients instead of memory growth. Default 8192 and
-	// 8 MiB.
+	// commands of one conversation or user (see [KeyOf]) are allowed to use a quarter of each limit. Beyond a limit, a
+	// command fails at once with ErrOverloaded, so that a slow disk causes errors for clients instead of memory growth.
+	// Default 8192 and 8 MiB.
 	MaxPending      int
 	MaxPendingBytes int
 
 	// PackCommands and PackBytes limit the commands that are packed into one Raft entry. A command larger than
-	// PackBytes gets an entry of its own. Default 256 and 128 KiB. The state machine accepts no more than 256.
+	// PackBytes gets an entry of its own. Default 256 and 128 KiB. The state machine accepts no more than 256 commands
+	// in an entry.
 	PackCommands int
 	PackBytes    int
 
@@ -62,7 +63,8 @@ type Options struct {
 	TrailingEntries uint64
 
 	// ElectionTimeout is how long a follower waits for its leader, and how long a candidate waits for votes. Raft
-	// randomizes both, up to twice this value. It is also the leader's lease. Default 1s.
+	// randomizes both waits, up to twice this value. ElectionTimeout is also the duration of the leader's lease.
+	// Default 1s.
 	ElectionTimeout time.Duration
 
 	// LeaderChanged is called when the leader or the term changes, and when this replica becomes ready to lead. Calls
@@ -75,12 +77,13 @@ type Options struct {
 	// AdmitWhenFull reports whether a command may be proposed even though Full returns true. Default: no command may.
 	AdmitWhenFull func(command []byte) bool
 
-	// Fatal is called with an error after which this replica must not continue: its stores failed, or it cannot decode
-	// an entry that a newer version wrote. Fatal is expected to stop the process. Default: panic.
+	// Fatal is called with an error after which this replica must not continue. Either the replica's stores failed, or
+	// the replica cannot decode an entry that a newer release wrote. Fatal is expected to stop the process. Default:
+	// panic.
 	Fatal func(error)
 
-	// Scrubs reads this replica's state back from disk to check it; see [OpenScrubber]. [Replica.Close] does not close
-	// it. Default: none.
+	// Scrubs reads this replica's state back from disk to check the state; see [OpenScrubber]. [Replica.Close] does not
+	// close the Scrubber. Default: none.
 	Scrubs *Scrubber
 
 	// Logger receives the replica's log messages, including Raft's warnings. Default: nothing is logged.

@@ -13,17 +13,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxInFlight limits how many entries a leader has in Raft at once. The second entry is proposed only when it is full.
+// maxInFlight limits how many entries a leader has in Raft at once. While one entry is in flight, a second entry is
+// proposed only if the waiting commands fill it.
 const maxInFlight = 2
 
-// proposer appends commands to the Raft log. A round is the replication of one entry. With three replicas, it costs
-// four messages and three syncs however few commands the entry has, so the proposer makes as few rounds as it can:
+// proposer appends commands to the Raft log. A round is the replication of one entry. With three replicas, a round
+// costs four messages and three syncs, no matter how few commands the entry has. So the proposer makes as few rounds as
+// it can:
 //
 //  1. Commands wait in a bounded queue. One conversation or user may fill at most a quarter of it.
 //  2. When the group commit ([Beat]) allows a round, the run goroutine packs the waiting commands into one entry, by
 //     default up to 256 commands or 128 KiB. It gives the entry a timestamp, which is the state machine's only source
 //     of time.
-//  3. That entry is in flight while the next one fills. A second is proposed only when it is full.
+//  3. While that entry is in flight, new commands collect for the next entry. The next entry is proposed early only if
+//     those commands fill it.
 //  4. The deliverResults goroutine reports the results, in log order.
 //
 // Followers learn of a commit from the next append, which an idle leader sends within a second.
@@ -94,7 +97,7 @@ func (p *proposer) submit(c call) error {
 	case p.mu.closed:
 		refusal = ErrClosed
 	case refusal != nil && p.mu.held > 0:
-		refusal = nil // queue it, because the new leader will soon be known
+		refusal = nil // queue the command anyway, because the new leader will soon be known
 	}
 	if refusal != nil {
 		p.mu.Unlock()
@@ -200,7 +203,8 @@ func (p *proposer) next() (_ *batch, more bool) {
 	return b, true
 }
 
-// waitsLocked reports whether the queued commands must wait, whatever the other shards do.
+// waitsLocked reports whether the queued commands must wait for a reason of this shard's own, regardless of the node's
+// group commit.
 func (p *proposer) waitsLocked(urgent bool) bool {
 	switch {
 	case p.mu.inFlight >= maxInFlight:
@@ -256,10 +260,12 @@ func (p *proposer) propose(b *batch) {
 	p.batches <- b
 }
 
-// nextStamp returns the timestamp of a new entry. At older format levels, it never returns less than the previous
-// entry's timestamp. From [kernel.RewindLevel] on, a [kernel.Rewind] command can set the shard's time back, so
-// nextStamp uses only the clock. Reusing a previous timestamp would undo a rewind that is in flight, and the state
-// machine keeps timestamps in order anyway.
+// nextStamp returns the timestamp of a new entry. Below the format level [kernel.RewindLevel], the result is never less
+// than the previous entry's timestamp.
+//
+// From that level on, nextStamp uses only the clock, because a [kernel.Rewind] command can set the shard's time back.
+// Reusing a previous timestamp would undo a rewind that is in flight. The state machine keeps timestamps in order
+// anyway.
 func (p *proposer) nextStamp(level uint32) int64 {
 	if level >= kernel.RewindLevel {
 		return p.clock.Millis()
@@ -345,8 +351,9 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 }
 
 // rejection returns the error for an entry that Raft did not accept. If the entry raced with the start of a leadership
-// transfer, its commands get a NotLeaderError, like the commands queued behind them. Otherwise those later commands
-// would reach the new leader first.
+// transfer, the entry's commands get a NotLeaderError. The commands that are queued behind the entry get that error
+// too. With a different error for the entry, those queued commands would reach the new leader before the entry's
+// commands.
 func (p *proposer) rejection() error {
 	p.mu.Lock()
 	held := p.mu.held > 0

@@ -22,9 +22,9 @@ type Place struct {
 	// that Raft treats the replica as a new server. Default 1.
 	Generation uint32
 
-	// Voters is the initial configuration, which bootstraps the group if this replica has no state yet. It must be the
-	// same on all initial voters. Leave it empty for a replica that joins a running group, for example after a lost
-	// disk.
+	// Voters is the initial configuration, which bootstraps the group if this replica has no state yet. The list must
+	// be the same on all initial voters. Leave it empty for a replica that joins a running group, for example after a
+	// lost disk.
 	Voters []wire.NodeID
 }
 
@@ -34,12 +34,14 @@ func (p Place) server() raftnet.Server { return raftnet.Server{Node: p.Node, Gen
 type Stores struct {
 	Log    raft.LogStore
 	Stable raft.StableStore
-	// Await returns once the log is on disk up to an index. It must be set if Log returns from a write before the sync.
+	// Await returns once the log is on disk up to an index. Await must be set if a write to Log can return before its
+	// data is synced.
 	Await func(index uint64) error
 
-	// Snapshots stores no separate copy of the data: the live state is the snapshot. Closing an empty sink makes all
-	// applied entries durable in the state, and Raft then truncates its log. The reader of a received snapshot must
-	// have a method Install() error.
+	// Snapshots stores no separate copy of the data: the live state is the snapshot. To take a snapshot, Raft creates a
+	// raft.SnapshotSink, and closes the sink with nothing written to it. That Close must make all applied entries
+	// durable in the state, because Raft then truncates its log. The reader of a received snapshot must have a method
+	// Install() error.
 	Snapshots raft.SnapshotStore
 }
 
@@ -172,9 +174,10 @@ func (g *group) bootstrap(voters []wire.NodeID) error {
 	return nil
 }
 
-// finishBootstrap completes a bootstrap that crashed between Raft's two writes, the term and the configuration. Raft
-// would treat the term as existing state, and the replica would never take part in the group. The first entry is
-// identical on all initial voters, so it is safe to write it late.
+// finishBootstrap completes a bootstrap that a crash has interrupted. Raft bootstraps with two writes: first the term,
+// and then the configuration as the first log entry. After a crash between the two, Raft would treat the term as
+// existing state, and the replica would never take part in the group. The first entry is identical on all initial
+// voters, so it is safe to write that entry late.
 func (g *group) finishBootstrap(first raft.Configuration) error {
 	last, err := g.stores.Log.LastIndex()
 	if err != nil {
@@ -220,13 +223,13 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	// would not get a successor elected sooner. With a shorter lease, a node that is briefly short of CPU would step
 	// down as leader, and the failover would add to the overload.
 	c.LeaderLeaseTimeout = o.ElectionTimeout
-	// This timeout causes most of the idle traffic. It only serves to send followers the last commit index when writes
-	// stop.
+	// CommitTimeout causes most of the idle traffic. Its only purpose is to send followers the last commit index when
+	// writes stop.
 	c.CommitTimeout = o.ElectionTimeout / 2
-	// Raft also allocates slices of this size in each round. A small value is enough, because entries are already
-	// batches.
+	// Besides limiting an append, this value sets the size of slices that Raft allocates for each replication. A small
+	// value is enough, because each entry is already a batch of commands.
 	c.MaxAppendEntries = 64
-	// Otherwise Apply would wait while raft's main goroutine writes the log.
+	// Without this option, Apply would wait while raft's main goroutine writes the log.
 	c.BatchApplyCh = true
 	// Replica triggers snapshots by log size in bytes, so Raft's periodic check is disabled.
 	c.SnapshotThreshold = 1 << 62
@@ -235,10 +238,10 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	// The state is already on disk, and the snapshot store reports its index.
 	c.NoSnapshotRestoreOnStart = true
 	c.NoLegacyTelemetry = true
-	// A removed leader continues as a follower that never stands for election, so that pending futures complete. The
-	// node closes it later.
+	// A leader that was removed from the group continues as a follower, so that its pending futures complete. That
+	// follower never stands for election, and the node closes the replica later.
 	c.ShutdownOnRemove = false
-	// In raft 1.8.0, this option can hang or lose the configuration.
+	// In raft 1.8.0, enabling this option can make Raft hang or lose the group's configuration.
 	c.RestoreCommittedLogs = false
 	c.Logger = raftnet.Logger(o.Logger)
 	return *c

@@ -36,8 +36,8 @@ func ReadPosition(slots wire.SlotRange, key, value []byte) (Position, bool, erro
 	return p, record.Applied > 0, nil
 }
 
-// ReadLog calls f for each command entry of the Raft log in (after, upto]. It returns false if the log no longer has
-// all of them.
+// ReadLog calls f for each command entry of the Raft log whose index is in the range (after, upto]. It returns false if
+// the log no longer has all entries of that range.
 func ReadLog(r *Replica, after, upto uint64, f func(kernel.LogEntry) error) (bool, error) {
 	for i := after + 1; i <= upto; i++ {
 		var l raft.Log

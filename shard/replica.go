@@ -65,8 +65,8 @@ var (
 	_ pauser  = (*raftnet.Transport)(nil)
 )
 
-// Open starts a replica from its stores. If they are empty and place lists voters, it bootstraps the group. The caller
-// still owns the stores, the machine and the transport, and closes them after Close.
+// Open starts a replica from its stores. If the stores are empty and place lists voters, Open bootstraps the group. The
+// caller still owns the stores, the machine and the transport, and closes them after Close.
 func Open(place Place, stores Stores, machine Machine, transport raft.Transport, opts Options) (*Replica, error) {
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
@@ -148,8 +148,8 @@ func (r *Replica) Close() error {
 	if err := r.group.stop(); err != nil {
 		return fmt.Errorf("close a replica of shard %d: %w", r.place.Shard, err)
 	}
-	// Write the state machine's buffered rows now. The stores flush them when they close, which leaves less to replay
-	// at the next start.
+	// Write the state machine's buffered rows now. The stores flush those rows to disk when the stores close, which
+	// leaves fewer Raft entries to replay at the next start.
 	if err := r.machine.Settle(); err != nil {
 		return fmt.Errorf("settle the state of shard %d: %w", r.place.Shard, err)
 	}
@@ -230,7 +230,7 @@ func KeyOf(app wire.AppID, root string) uint64 {
 // the queue. cmd must not change until done is called.
 //
 // done is called exactly once and must not block. If the command is refused at once (not the leader, overloaded,
-// storage full, closed), Submit calls it directly. Otherwise a goroutine of the replica calls it later.
+// storage full, closed), Submit calls done directly. Otherwise a goroutine of the replica calls done later.
 func (r *Replica) Submit(key uint64, cmd []byte, done func(Outcome)) {
 	if r.IsLeader() && r.opts.Full() && !r.opts.AdmitWhenFull(cmd) {
 		done(Outcome{Err: ErrStorageFull})

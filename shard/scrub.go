@@ -32,8 +32,8 @@ type ScrubOptions struct {
 	// BytesPerSecond limits the read rate, so that a scrub does not starve foreground I/O. Default 8 MB.
 	BytesPerSecond int
 
-	// Waiting is how many scrubs may be queued. Each one keeps the store from deleting the files that it will read.
-	// Beyond the limit, a new scrub is skipped. Default 256.
+	// Waiting is how many scrubs can be queued. A queued scrub keeps the store from deleting the files that the scrub
+	// will read. Beyond the limit, a new scrub is skipped. Default 256.
 	Waiting int
 
 	// Kept is how many of the newest results are retained. Default 4096.
@@ -43,8 +43,9 @@ type ScrubOptions struct {
 	Logger *slog.Logger
 }
 
-// Scrubber hashes slots in the background when a Scrub command is applied. Create it before the state, and pass its
-// Start method as the state's Options.ScrubAt. Close it before the state's store.
+// Scrubber hashes slots in the background when a Scrub command is applied. Create the Scrubber before the shard's state
+// machine, and pass its Start method as the state machine's Options.ScrubAt. Close the Scrubber before closing the
+// state machine's store.
 type Scrubber struct {
 	opts    ScrubOptions
 	ctx     context.Context //nolint:containedctx // the scrubber's own lifetime, ended by Close

@@ -17,9 +17,9 @@ const (
 )
 
 // sessionRates distinguishes human users from programs by their command rate, so that the group commit ([Beat]) can
-// delay the commands of people to batch them. A person does not notice a delay of a few milliseconds, but a program
-// that waits for each response would lose most of its throughput. The node's total rate cannot show the difference: one
-// such program looks like thousands of people.
+// delay people's commands and batch those commands. A person does not notice a delay of a few milliseconds, but a
+// program that waits for each response would lose most of its throughput. The node's total command rate cannot
+// distinguish the two, because one such program sends as many commands as thousands of people.
 //
 // Sessions share a fixed number of leaky buckets, and concurrent updates may be lost. A misclassified command costs
 // only one extra Raft entry, or one needless delay.

@@ -31,9 +31,11 @@ func (r *Replica) Forget(ctx context.Context, keepFrom uint64) error {
 	}
 }
 
-// TruncateLog deletes the log entries below keepFrom, which must already be applied. It deletes only entries that the
-// durable state includes. Unlike [Replica.Forget], it never deletes an entry at or after keepFrom. Forget may do so if
-// the log grows meanwhile, because Raft keeps a number of entries counted from the end.
+// TruncateLog deletes the log entries below keepFrom. The entry at keepFrom must already be applied. TruncateLog
+// deletes only entries that the durable state includes, and never an entry at or after keepFrom.
+//
+// In contrast, [Replica.Forget] might delete entries at or after keepFrom if the log grows during the call. The reason
+// is that Forget can only give Raft a number of entries to keep, counted from the end of the log.
 func TruncateLog(r *Replica, keepFrom uint64) error {
 	if _, ok := r.group.enter(); !ok {
 		return ErrClosed
@@ -50,7 +52,7 @@ func (r *Replica) takeSnapshot(keepFrom uint64) error {
 	}
 	defer r.group.leave()
 	// If the log starts after the applied index, there is nothing to truncate. A snapshot would also make Raft lose the
-	// term of the state's last entry, which it needs for a follower that is exactly at that entry.
+	// term of the state's last entry. Raft needs that term for a follower that is exactly at that entry.
 	if first, err := r.group.stores.Log.FirstIndex(); err == nil && first > r.machine.Record().Applied {
 		r.progress.snapshotTaken(r.progress.pendingBytes())
 		return nil
@@ -81,8 +83,9 @@ const (
 	// transferMargin allows for the entries that are appended while a snapshot is taken.
 	transferMargin = 4096
 
-	// The log kept for a snapshot transfer is limited to transferTrailing times Options.TrailingBytes, plus
-	// transferRatio times the bytes sent so far. A slower receiver would fill the disk and never catch up.
+	// While a snapshot is sent to a follower, the log after that snapshot is kept for the follower. The size of that
+	// log is limited to transferTrailing times Options.TrailingBytes, plus transferRatio times the bytes sent so far. A
+	// follower that is too slow for this limit would never catch up, and keeping its log would fill the disk.
 	transferTrailing, transferRatio = 32, 4
 )
 
@@ -91,8 +94,9 @@ type transfers interface {
 	OldestTransfer(keep func(index, sent uint64) bool) uint64
 }
 
-// oldestTransfer returns the index of the oldest snapshot that is being sent, or 0 if there is none. Its receiver needs
-// the log after that index. It also returns 0 if the disk is full, so that no extra log is kept.
+// oldestTransfer returns the index of the oldest snapshot that is being sent, or 0 if there is none. The follower that
+// receives the snapshot needs the log after that index. The result is also 0 if the disk is full, so that no extra log
+// is kept.
 func (r *Replica) oldestTransfer(last uint64) uint64 {
 	store, ok := r.group.stores.Snapshots.(transfers)
 	if !ok || r.opts.Full() {

@@ -12,7 +12,7 @@ import (
 
 // Asker is the caller on whose behalf an operation runs. The zero value is an anonymous caller.
 type Asker struct {
-	App   bool // the app itself: may do everything
+	App   bool // the caller is the app itself, which is allowed to do everything
 	User  wire.UserID
 	Roles []string
 }
@@ -46,8 +46,8 @@ func (d *Document) Allows(caller *Asker, write bool) bool {
 	if write {
 		permission = "write"
 	}
-	// The ACL may be large, so scan it instead of decoding it. It has no duplicate keys, because package jsonop encoded
-	// it.
+	// The ACL might be large, so scan it instead of decoding it. A scan gives the same result because the ACL has no
+	// duplicate keys: package jsonop encoded it.
 	for principal, rights := range jsontext.Members(text) {
 		if caller.matches(principal) && grants(rights, permission) {
 			return true

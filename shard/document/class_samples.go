@@ -11,8 +11,8 @@ import (
 const maxSamples = 1000
 
 // Samples calls f with sample documents from every class that an app has in the shard, until f returns false. For each
-// class it takes one document from each slot (hash bucket), up to 1,000 in all. Its cost grows with the number of
-// slots, not of documents.
+// class it takes one document from each slot (hash bucket), up to 1,000 documents per class. Its cost grows with the
+// number of slots, and not with the number of documents.
 func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool) error {
 	v, err := q.source.View()
 	if err != nil {
@@ -54,8 +54,9 @@ func appPrefix(slot wire.Slot, app wire.AppID) []byte {
 	return kernel.AppendShort(kernel.AppendTable(nil, slot, tableDocument), app)
 }
 
-// nextAppPrefix returns the next position at which the app may have documents, after a key that belongs to another app.
-// The parameter slotPrefix is the app's prefix in that key's slot. It returns nil after the last slot.
+// nextAppPrefix takes a key that belongs to another app, and returns the next position at which the given app might
+// have documents. The parameter slotPrefix is the given app's prefix in that key's slot. The result is nil after the
+// last slot.
 func nextAppPrefix(key, slotPrefix []byte, app wire.AppID) []byte {
 	switch slot := kernel.KeySlot(key); {
 	case bytes.Compare(key, slotPrefix) < 0:

@@ -13,22 +13,25 @@
 //
 // # Unique values
 //
-// Each unique value has an entry: a row in the slot that the value hashes to, which names the object that holds the
-// value. That slot may be in another shard than the object. So an object acquires a value with three separate commands:
+// Each unique value has an entry, which is a row that names the object that holds the value. The entry is stored in the
+// slot that the value hashes to. That slot might be in a different shard from the object, and one command cannot change
+// two shards. So an object acquires a value with three separate commands:
 //
 //  1. [Save] is refused, and returns the values that need a claim.
 //  2. [Claim] writes a new random claim number into the value's entry.
 //  3. [Save] is repeated with the claim numbers, which the object's row then lists.
 //
-// A caller that finds the value taken sends [Renounce] to the holding object, to check whether that object's row lists
-// the claim number. If it does not, Renounce voids the number, which means that the object can never list it. The
-// caller can then replace the claim. An object that drops a value, or is deleted, also voids the number. It frees the
-// entry through the outbox, the shard's queue of changes for other slots.
+// A caller that finds the value taken sends [Renounce] to the object that the entry names. Renounce checks whether that
+// object's row lists the claim number. If the row does not, Renounce voids the number, which means that the row can
+// never list the number later. The caller can then replace the claim. A number is also voided when its object drops the
+// value or is deleted. The value's entry is then freed through the outbox, the shard's queue of changes for other
+// slots.
 //
-// No two objects have the same value, because an object lists a number only while the entry has it. The entry is
-// reassigned or freed only after the object's own slot has voided the number, and that happens only if the row does not
-// list it. A delayed save with a void number is refused: void numbers are kept for as long as idempotency keys.
+// No two objects have the same value, because an object lists a number only while the value's entry has that number.
+// The entry is reassigned or freed only after the object's own slot has voided the number. A number is voided only if
+// the object's row does not list it. Void numbers are kept for as long as idempotency keys, so a delayed save with a
+// void number is refused.
 //
-// No value stays taken forever. A node may crash between any two steps, and leave a claim that no object lists. The
-// next caller that needs the value detects this and takes it over.
+// No value stays taken forever. A node might crash between any two steps, and leave a claim that no object lists. The
+// next caller that needs the value detects the abandoned claim, and takes the value over.
 package document

@@ -101,9 +101,10 @@ func (d *Document) Column(name string) []byte {
 	return nil
 }
 
-// IndexKeyPrefix begins the name of a secret that holds the document's key in a unique index. It exists since format
-// level 15, and no column name begins with it. [Save.Unique] may list such a name as a path, and the secret's value
-// must then be unique. The server computes these secrets itself, so a save may set them on behalf of any caller.
+// IndexKeyPrefix begins the name of a secret that holds the document's key in a unique index. The prefix exists since
+// format level 15, and no column name begins with it. [Save.Unique] is allowed to list such a name as a path, and the
+// secret's value must then be unique. Quorate computes these secrets itself, so a save is allowed to set them on behalf
+// of any caller.
 const IndexKeyPrefix = "$"
 
 // IsIndexKey reports whether a path, or the name of a secret, is a key of a unique index.

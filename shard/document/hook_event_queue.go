@@ -18,8 +18,8 @@ const (
 	tableDeadLetter byte = 0x37 // | number (8 bytes) | a dead letter: an event whose delivery was abandoned
 )
 
-// MaxQueueBytes limits the size of one object's queued events. Once it is reached, a write that would add an event is
-// refused with Backlogged.
+// MaxQueueBytes limits the size of one object's queued events. Once the limit is reached, a write that would add an
+// event is refused with Backlogged.
 const MaxQueueBytes = 256 << 20
 
 // Notice describes the request that caused a hook event.
@@ -103,8 +103,8 @@ func EventInRow(key, value []byte) (Key, *Event) {
 	return Key{App: scope.App, Class: e.Class, ID: e.Object.ID}, e
 }
 
-// ObjectInEventRow decodes an event's object, including its columns. The row must be one that [EventInRow] accepts. It
-// returns nil if the row is malformed.
+// ObjectInEventRow decodes an event's object, including its columns. The row must be one that [EventInRow] accepts. The
+// result is nil if the row is malformed.
 func ObjectInEventRow(key, value []byte) *Document {
 	e, err := decodeEvent(key, value, true)
 	if err != nil {
@@ -157,8 +157,8 @@ func (s *Subject) putQueue(q *queue) {
 	}
 }
 
-// enqueue appends an event to its object's queue. Event numbers derive from the Raft entry's timestamp, so a late
-// acknowledgement cannot match a new event after the queue was emptied and recreated.
+// enqueue appends an event to its object's queue. Event numbers derive from the Raft entry's timestamp, so they do not
+// start over after the queue was emptied. A late acknowledgement of an old event therefore cannot match a new event.
 func (s *Subject) enqueue(q *queue, e *Event) {
 	scope := q.key.scope()
 	q.last = max(s.version(nil), q.last+1)
@@ -181,8 +181,8 @@ func (s *Subject) wake(key Key) {
 	}
 }
 
-// Notify is a command that saves or deletes an object and, if that succeeds, queues a hook event for it. Its result is
-// that of the command in the field Write. It needs format level 10.
+// Notify is a command that saves or deletes an object. If that write succeeds, Notify also queues a hook event for the
+// object. The result of Notify is the result of the command in the field Write. Notify needs format level 10.
 type Notify struct {
 	Notice
 

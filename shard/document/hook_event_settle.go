@@ -9,7 +9,8 @@ import (
 )
 
 // Outcome selects what [Settle] does with hook events (see [Event]). An event is either queued for delivery to the
-// app's server, or is a dead letter, whose delivery was abandoned. The values are stored on disk and must not change.
+// app's server, or is a dead letter, whose delivery was abandoned. The values of Outcome are stored on disk and must
+// not change.
 type Outcome uint8
 
 // The outcomes.
@@ -27,8 +28,9 @@ const (
 // MaxSettled limits the number of events in one [Settle].
 const MaxSettled = 100
 
-// Settle is a command that applies an [Outcome] to the events of one object with the given Numbers. Unknown numbers are
-// skipped, so it is safe to repeat. Result.Count is the number of events found. It needs format level 10.
+// Settle is a command that applies an [Outcome] to some events of one object. The field Numbers selects the events.
+// Unknown numbers are skipped, so the command is safe to repeat. Result.Count is the number of events found. Settle
+// needs format level 10.
 type Settle struct {
 	Class, ID string
 	Outcome   Outcome

@@ -14,8 +14,8 @@ const (
 	KindSaveLarge kernel.Kind = 71 // a [Save] whose field Large is set
 )
 
-// Subject is the part of a shard's state machine that changes documents. The state machine calls it for the commands
-// and timers that concern documents, and for outbox rows, which are changes that other slots have sent.
+// Subject is the part of a shard's state machine that changes documents. The state machine calls it for the commands,
+// timers and outbox rows that concern documents. An outbox row is a change that another slot has sent.
 type Subject struct {
 	*kernel.Txn
 

@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of documents. Package kernel describes the key layout: each key has a slot, a table, an app and a root,
-// which names the row's owner. In tableDocument the root is the class (the document's collection). In the other tables
-// it is [Key.Root] or [Value.Root]. Each comment below shows the rest of the key, and then the value.
+// The tables of documents. Package kernel describes the key layout: each key has a slot, a table, an app and a root.
+// The root names the row's owner. In tableDocument the root is the class (the document's collection). In the other
+// tables the root is [Key.Root] or [Value.Root]. Each comment below shows the rest of the key, and then the value.
 const (
 	tableDocument    byte = 0x30 // | id |                        the document
 	tableValue       byte = 0x31 // the holder of a unique value
-	tableVoid        byte = 0x32 // | number (8 bytes) | marks a [Claim] as void: the document must never use it
+	tableVoid        byte = 0x32 // | number (8 bytes) | marks a [Claim] as void: the document must never use that claim
 	tableToken       byte = 0x33 // | instance (16 bytes) | n mod 256 (1 byte) | result of a client instance's nth command
 	tableRandomToken byte = 0x34 // | half day (4 bytes) | token | result for a random idempotency key
 )
@@ -26,8 +26,8 @@ const (
 const timerVoid kernel.TimerKind = 9
 
 // OutboxFreed is the kind of outbox row that frees a unique value after a document has given up its claim. The outbox
-// carries the row to the value's slot. Its fields are reused: Conversation holds the document's root, User holds the
-// value's root, and Version holds the claim number.
+// carries the row to the value's slot. The fields of [kernel.OutboxRef] have other meanings in such a row: Conversation
+// holds the document's root, User holds the value's root, and Version holds the claim number.
 const OutboxFreed kernel.OutboxKind = 6
 
 // Answers returns the tables that store command results for retries.
@@ -101,8 +101,8 @@ func KeyOfRow(row []byte) (Key, bool) {
 	return Key{App: scope.App, Class: scope.Root, ID: string(id)}, err == nil
 }
 
-// InStoreOrder returns ids in the order of their rows. [Queries.EachOf] then opens each of the store's
-// files once, rather than once for nearly every document.
+// InStoreOrder returns ids in the order of their rows. Given IDs in that order, [Queries.EachOf] opens each of the
+// store's files once, instead of opening a file for nearly every document.
 func InStoreOrder(app wire.AppID, class string, ids []string) []string {
 	type located struct {
 		slot wire.Slot

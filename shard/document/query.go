@@ -40,8 +40,8 @@ func (q Queries) EachOf(app wire.AppID, class string, ids []string, f func(*Docu
 }
 
 // Holder returns the ID of the object that has reserved a unique value with a [Claim], or "" if there is none. The
-// parameter value is the hash that [Value.Root] returns. The object may never have been saved with the value, so only
-// the object's row shows whether it really has it.
+// parameter value is the hash that [Value.Root] returns. The save that follows a claim might never have happened, so
+// only the object's row shows whether the object really has the value.
 func (q Queries) Holder(app wire.AppID, value string) (string, error) {
 	v, err := q.source.View()
 	if err != nil {

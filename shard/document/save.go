@@ -43,9 +43,11 @@ type Save struct {
 
 	Created, Updated int64 // original times of an imported object, in ms since 1970; 0 means now; app only
 
-	// Large enables the rules that format level 10 added, so all nodes must have reached that level. The object may
-	// then have up to [MaxObjectBytes], and the server may set Created and Updated of a new object on behalf of any
-	// caller. Result.Count then estimates how many stored JSON values the save had to decode: see [Parts].
+	// Large enables the rules that format level 10 added, so all nodes must have reached that level. The rules are:
+	//
+	//   - The object is allowed to have up to [MaxObjectBytes].
+	//   - In the mode Create, the fields Created and Updated can be set on behalf of any caller.
+	//   - Result.Count estimates how many stored JSON values the save had to decode: see [Parts].
 	Large bool
 }
 
@@ -98,8 +100,8 @@ func (c *Save) Append(b []byte) []byte {
 	b = append(c.By.append(b), byte(c.Mode))
 	b = bin.AppendUvarint(b, uint64(len(c.Changes)))
 	for i := range c.Changes {
-		one := &c.Changes[i]
-		b = bin.AppendString(append(bin.AppendString(b, one.Path), byte(one.Op)), one.Value)
+		change := &c.Changes[i]
+		b = bin.AppendString(append(bin.AppendString(b, change.Path), byte(change.Op)), change.Value)
 	}
 	b = appendColumns(b, c.Secrets)
 	b = bin.AppendUvarint(b, uint64(len(c.Unique)))
@@ -171,7 +173,7 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 		return changed
 	}
 	lost, unclaimed := s.updateClaims(key, c, old, d)
-	if len(d.claims)+len(unclaimed) > maxUnique { // neither the row nor the result could be decoded with more
+	if len(d.claims)+len(unclaimed) > maxUnique { // the decoders of the row and of the result accept at most maxUnique values
 		return kernel.Refuse(kernel.Limit, "an object has at most 64 values that no other one may have")
 	}
 	if len(unclaimed) > 0 {
@@ -215,8 +217,8 @@ func (c *Save) privileged() bool {
 	return secret || timed && (!c.Large || c.Mode != Create)
 }
 
-// checkWrite refuses a change if the object does not exist, if the caller may not write it, or if its version differs
-// from the expected one. Version 0 matches any version.
+// checkWrite refuses a change in three cases: the object does not exist, the caller is not allowed to write the object,
+// or the object's version differs from the expected version. An expected version of 0 matches any version.
 func (d *Document) checkWrite(caller *Asker, version uint64) kernel.Result {
 	switch {
 	case d == nil, !d.Allows(caller, true) && !d.Allows(caller, false): // hide the object from a caller without any access
@@ -245,9 +247,9 @@ func (c *Save) change(d *Document) (result kernel.Result) {
 		return r
 	}
 	d.Columns, d.Secrets = e.columns, slices.Clone(d.Secrets)
-	for _, one := range c.Secrets {
-		if d.Secrets = put(d.Secrets, one.Name, one.Value); string(one.Value) == "null" {
-			d.Secrets = put(d.Secrets, one.Name, nil)
+	for _, secret := range c.Secrets {
+		if d.Secrets = put(d.Secrets, secret.Name, secret.Value); string(secret.Value) == "null" {
+			d.Secrets = put(d.Secrets, secret.Name, nil)
 		}
 	}
 	return c.checkObject(d)

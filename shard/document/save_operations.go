@@ -26,7 +26,7 @@ func put(columns []Column, name string, value []byte) []Column {
 type edit struct {
 	columns []Column
 	docs    map[string]any // decoded values of the changed columns; absent{} for a missing one
-	order   []string       // their names, in order of first change
+	order   []string       // the names of the changed columns, in order of first change
 	decoded uint64         // estimate of how many stored JSON values were decoded; see [Parts]
 }
 
@@ -67,9 +67,9 @@ func (e *edit) apply(c *Change) kernel.Result {
 	return kernel.Result{}
 }
 
-// stored returns the decoded value of a column. If needsContents is false, the operation does not look inside a list or
-// an object: it either replaces the value or refuses it as not a number. To save decoding, stored then returns an empty
-// list in place of any list or object.
+// stored returns the decoded value of a column. The parameter needsContents is false for an operation that does not
+// look inside a list or an object. Such an operation either replaces the column's value, or is refused because that
+// value is not a number. To save decoding, stored then returns an empty list in place of any list or object.
 func (e *edit) stored(name string, needsContents bool) any {
 	i, ok := find(e.columns, name)
 	if !ok {
@@ -123,13 +123,13 @@ func (e *edit) finish() kernel.Result {
 func tooDeep(v any, limit int) bool {
 	switch v := v.(type) {
 	case map[string]any:
-		for _, one := range v {
-			if limit == 0 || tooDeep(one, limit-1) {
+		for _, element := range v {
+			if limit == 0 || tooDeep(element, limit-1) {
 				return true
 			}
 		}
 	case []any:
-		return slices.ContainsFunc(v, func(one any) bool { return limit == 0 || tooDeep(one, limit-1) })
+		return slices.ContainsFunc(v, func(element any) bool { return limit == 0 || tooDeep(element, limit-1) })
 	}
 	return false
 }

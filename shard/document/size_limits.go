@@ -30,7 +30,7 @@ func (c *Save) Size() int {
 	return size
 }
 
-// CheckSize refuses a save that does not fit into a command. The caller must not propose it.
+// CheckSize returns a refusal if the save does not fit into a command. The caller must not propose a refused save.
 func (c *Save) CheckSize() kernel.Result {
 	switch size := c.Size(); {
 	case len(c.Changes) > maxChanges:
@@ -50,8 +50,8 @@ func (c *Save) Preview(columns, secrets []Column) kernel.Result {
 	return c.change(&Document{Columns: columns, Secrets: secrets})
 }
 
-// checkObject refuses an object that is too large. If Large is not set, it keeps the original limits and error message
-// of format level 4, so that old Raft logs replay identically.
+// checkObject refuses an object that is too large. If Large is not set, checkObject uses the original limits and error
+// message of format level 4, so that old Raft logs replay identically.
 func (c *Save) checkObject(d *Document) kernel.Result {
 	columns, secrets := sizeOf(d.Columns), sizeOf(d.Secrets)
 	tooMany := len(d.Columns) > maxColumns || len(d.Secrets) > maxColumns
@@ -72,8 +72,8 @@ func (c *Save) checkObject(d *Document) kernel.Result {
 const tooLarge = "an object has at most 1 MiB: keep large values in files, and large relations in a class of their own"
 
 func sizeOf(columns []Column) (size int) {
-	for _, one := range columns {
-		size += len(one.Name) + len(one.Value)
+	for _, column := range columns {
+		size += len(column.Name) + len(column.Value)
 	}
 	return size
 }

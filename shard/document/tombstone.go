@@ -7,7 +7,7 @@ import (
 
 // SecretProvenance names the secret (hidden field) that marks an object as imported from another system. Deleting such
 // an object leaves a [Tombstone]. As long as the tombstone exists, a save that sets this secret cannot create the
-// object again, so a repeated import does not restore it.
+// object again. So a repeated import does not restore the deleted object.
 const SecretProvenance = "provenance"
 
 // KindSetTombstone is the kind of [SetTombstone].
@@ -59,8 +59,8 @@ func (s *Subject) reimportsDeleted(key Key, c *Save) bool {
 // SetTombstone writes or removes the tombstone of an object. Only the app may send it.
 type SetTombstone struct {
 	Class, ID string
-	If        uint64     // if nonzero, first delete the object with this version; if 0, no object may exist
-	To        *Tombstone // nil removes it
+	If        uint64     // if nonzero, first delete the object, which must have this version; if 0, the object must not exist
+	To        *Tombstone // the tombstone to write; nil removes the tombstone
 }
 
 // Kind implements kernel.Command.

@@ -11,11 +11,11 @@ import (
 )
 
 // Claim is a command that reserves a unique value for an object, if the value is free. A random number identifies each
-// claim. Result.ClaimNumber is the number that the following [Save] must pass in its Claims. It equals the field
-// Number, unless the object already holds the value under an earlier number.
+// claim. Result.ClaimNumber is the number that the following [Save] must pass in its Claims. That number equals the
+// field Number, unless the object already holds the value under an earlier number.
 //
 // If another object holds the value, Claim is refused with Exists. Result.Data is then the holder's ID,
-// Result.ClaimNumber is its claim number, and Result.Count is the age of its claim in milliseconds.
+// Result.ClaimNumber is the holder's claim number, and Result.Count is the age of the holder's claim in milliseconds.
 type Claim struct {
 	Value   string // the [Value.Root] of the unique value
 	ID      string // the claiming object
@@ -53,7 +53,7 @@ func (c *Claim) apply(s *Subject, h *kernel.Header) kernel.Result {
 		return kernel.Result{Login: e.number, Existed: true}
 	default:
 		if s.InFuture(e.since) {
-			e.since = 0 // its age is unknown, so the caller checks whether it was abandoned
+			e.since = 0 // the claim's age is unknown; report it as very old, so that the caller checks whether it was abandoned
 		}
 		return kernel.Result{
 			Refusal: kernel.Exists, Text: "another object has this value", Login: e.number, Data: []byte(e.id), Count: uint64(max(0, s.Stamp-e.since)),
@@ -95,8 +95,8 @@ func loadEntry(r kernel.Reader, key []byte) entry {
 	return e
 }
 
-// Renounce is a command that checks whether an object was saved with a claim. If so, Result.Existed is set. If not,
-// Renounce voids the claim, which means that no later save of the object can use it.
+// Renounce is a command that checks whether an object was saved with a given claim. If so, Result.Existed is set. If
+// not, Renounce voids the claim, which means that no later save of the object can use that claim.
 type Renounce struct {
 	Class, ID string
 	Value     string // the [Value.Root] of the unique value
@@ -178,9 +178,9 @@ func (s *Subject) updateClaims(key Key, c *Save, old, d *Document) (lost []freed
 
 // claimed returns the number of the save's claim for a value, or 0 if it has none.
 func (c *Save) claimed(path, text string) uint64 {
-	for _, one := range c.Claims {
-		if one.Path == path && one.Text == text {
-			return one.Number
+	for _, claim := range c.Claims {
+		if claim.Path == path && claim.Text == text {
+			return claim.Number
 		}
 	}
 	return 0
@@ -217,8 +217,8 @@ func (s *Subject) outboxFull(key Key, free []freedClaim) bool {
 	})
 }
 
-// applyFreed applies an [OutboxFreed] row. It frees the value if the value's entry still has the voided claim number,
-// and reports whether it did.
+// applyFreed applies an [OutboxFreed] row. It frees the value if the value's entry still has the voided claim number.
+// It reports whether it freed the value.
 func applyFreed(s *Subject, o *kernel.OutboxRow) bool {
 	key := valueRow(o.App, string(o.User))
 	if e := loadEntry(s, key); e.number != o.Version || e.number == 0 {

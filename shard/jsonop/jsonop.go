@@ -33,10 +33,10 @@ var (
 	ErrOp    = errors.New("jsonop: no such operation")
 )
 
-// Apply applies an operation at a path of keys inside the JSON value old, and returns the new value. Either value may
-// be missing: the parameter present is false if old is missing, and the result exists is false if the new value is.
-// Missing objects on the path are created, unless they would stay empty. Values have the types that [Decode] returns.
-// Apply may modify old in place.
+// Apply applies an operation at a path of keys inside the JSON value old, and returns the new value. The parameter
+// present is false if there is no old value. The result named exists is false if there is no new value. Missing objects
+// on the path are created, unless they would stay empty. Values have the types that [Decode] returns. Apply might
+// modify old in place.
 func Apply(old any, present bool, path []string, op Op, value any) (changed any, exists bool, err error) {
 	if len(path) == 0 {
 		return applyHere(old, present, op, value)

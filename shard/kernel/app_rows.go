@@ -7,7 +7,8 @@ import (
 )
 
 // EachOfApp calls visit for each row of an app, starting at the given slot, until visit returns false. It seeks past
-// the rows of other apps. The timer and outbox tables are not grouped by app, so it must read every row of those two.
+// the rows of other apps. The timer and outbox tables are not grouped by app, so EachOfApp must read every row of those
+// two tables.
 func (v *View) EachOfApp(app wire.AppID, from wire.Slot, visit func(key, value []byte) bool) {
 	next := AppendTable(nil, from, TableRecord)
 	for key, value := v.From(next); key != nil; key, value = v.From(next) {
@@ -69,9 +70,9 @@ func (t *Txn) DeleteApp(slot wire.Slot, table byte, app wire.AppID) {
 	}
 }
 
-// DropCaches writes the rows that earlier commands of the current Raft entry have changed only in memory. It then
-// empties the kernel's caches of decoded rows. After that, the domain logic ([Subjects]) can safely empty its own
-// caches.
+// DropCaches first writes any rows that earlier commands of the current Raft entry have changed only in memory. It then
+// empties the kernel's caches of decoded rows. After the call, no cached row has an unwritten change, so the domain
+// logic ([Subjects]) can safely empty its own caches.
 func (t *Txn) DropCaches() {
 	t.writeBundles()
 	t.flushDirty()

@@ -26,7 +26,7 @@ type Record struct {
 	Configuration      []byte // encoded Raft configuration, opaque here
 	Chain              uint64 // hash over the writes of all entries so far
 	Stamp              int64  // the last entry's time, milliseconds since 1970; only a [Rewind] sets it back
-	Sealed             uint64 // index of the entry that froze the shard (see [Seal]), or 0; later entries keep Chain and Stamp
+	Sealed             uint64 // index of the entry that froze the shard (see [Seal]), or 0; later entries do not change Chain or Stamp
 
 	Jumps    TimeJumps        `json:",omitzero"`
 	Backfill BackfillProgress `json:",omitzero"`

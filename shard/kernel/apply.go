@@ -10,7 +10,7 @@ import (
 
 // Apply applies committed entries in order. For each entry, it returns one result per command. Entries at or below the
 // applied index are skipped, and their results are nil. An error means that the store failed or that a command is
-// unknown. No later entry may then be applied, and the caller must stop the process.
+// unknown. After an error, the caller must apply no later entry, and must stop the process.
 func (c *Core) Apply(entries []LogEntry) ([][]Result, error) {
 	b := applyBatch{c: c, t: c.txn}
 	results, notify, err := b.applyAll(entries)

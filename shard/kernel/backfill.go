@@ -21,10 +21,10 @@ const (
 // rows that were written before their index existed. The command is harmless to repeat. Result.More is true if the pass
 // has not finished.
 //
-// A shard needs one pass after an upgrade. A shard whose first entry has format level 22 or later needs none. The
+// A shard needs one pass after an upgrade. A shard whose first entry has format level 22 or later needs no pass. The
 // progress is in the shard's [Record], so it survives failovers and snapshots, and the children of a split or merge
-// continue the pass. Old rows can also arrive later, for example in a restore. They extend the pass or start another:
-// see [Txn.BackfillSlot].
+// continue the pass. Rows that are not indexed can also arrive later, for example in a restore. The running pass is
+// then extended, or another pass starts: see [Txn.BackfillSlot].
 type Backfill struct {
 	Slot wire.Slot // any slot of the shard
 }
@@ -60,16 +60,16 @@ func (*Backfill) apply(t *Txn) Result {
 	return Result{More: p.Cursor != ""}
 }
 
-// BackfillSlot schedules a slot to be visited again by a [Backfill]. It has no effect before the shard's first pass,
-// and therefore none below format level 22. The [Backfiller] must not call it.
+// BackfillSlot schedules a slot to be visited again by a [Backfill]. It has no effect before the shard's first pass. No
+// pass runs below format level 22, so it has no effect there either. The [Backfiller] must not call BackfillSlot.
 func (t *Txn) BackfillSlot(slot wire.Slot) {
 	if p := &t.core.record.Backfill; p.Level != 0 {
 		p.include(string(AppendTable(nil, slot, 0)), slot)
 	}
 }
 
-// noteNewShard records that the shard has nothing to backfill, if the current entry is its first and has reached
-// backfillLevel.
+// noteNewShard records that the shard has nothing to backfill. It does so only if the current entry is the shard's
+// first entry, and the entry's format level is at least backfillLevel.
 func (t *Txn) noteNewShard() {
 	if r := &t.core.record; r.Stamp == 0 && t.AtLevel(backfillLevel) {
 		r.Backfill.Level = backfillLevel

@@ -307,10 +307,13 @@ func (b *batch) commit(key []byte, r Record) error {
 }
 
 // write commits the buffered rows to Pebble. It writes each row once, in key order, which lets the memtable start each
-// insert from the previous one. Range deletions go first, so that rows written after them survive. Buffered rows
-// written before a range deletion have already been turned into point deletions.
+// insert at the position of the previous insert.
+//
+// Range deletions go first, so that a row that was buffered after a range deletion survives it. A row that was buffered
+// before the range deletion does not come back, because the overlay has already turned that row into a point deletion.
 func (b *batch) write(recordKey []byte, at *Record) error {
-	// Pebble takes the batch from its pool. If the pooled buffer is too small, it grows to this size in one step.
+	// Pebble takes the batch from its pool. If the pooled buffer is too small, the buffer grows to this size in one
+	// step.
 	w := dbOf(b.store).NewBatchWithSize(min(1<<bits.Len(uint(b.buffered.bytes+len(b.record))), maxPooledBatchBytes))
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
@@ -342,8 +345,8 @@ const (
 	// maxPooledBatchBytes is the size of the largest batch whose memory Pebble reuses.
 	maxPooledBatchBytes = 1 << 20
 	// maxRangeDeletions is how many range deletions force a memtable flush. After each range deletion, the next read
-	// sorts all range deletions in the memtable again. They take too little space to fill the memtable, so they would
-	// not trigger a flush themselves.
+	// sorts all range deletions in the memtable again, so reads slow down until a flush. Range deletions take too
+	// little space to fill the memtable, so they would not trigger a flush themselves.
 	maxRangeDeletions = 2048
 	// maxFlushDepth is the number of sublevels in Pebble's level 0 at which forced flushes are skipped. A forced flush
 	// could stall a store whose compactions are behind.

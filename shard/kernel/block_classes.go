@@ -12,8 +12,8 @@ import (
 // classProperty names a Pebble block property. For each sstable block, the property lists the classes of the rows that
 // the block contains, with one byte for each class. A row's class is its table or, for a timer, its timer kind.
 //
-// Keys begin with their slot, so the few rows of a rarely used table may be anywhere in a shard. The property lets a
-// shard find them without a seek in every slot. Older releases ignore it.
+// Keys begin with their slot, so the few rows of a rarely used table might be anywhere in a shard. The property lets a
+// shard find those rows without a seek in every slot. Older releases ignore the property.
 const classProperty = "quorate.classes.1"
 
 // firstTimerClass is higher than every table's byte. The class of a timer is firstTimerClass plus its kind.
@@ -34,8 +34,9 @@ func classOf(key []byte) byte {
 
 // classSet is a set of classes. As a filter, it selects the blocks that contain a row of one of those classes.
 //
-// The property ignores tombstones, because the upper levels of the store are full of tombstones of short-lived rows. So
-// a filtered iterator returns every live row of the classes, and possibly deleted rows too.
+// The block property (classProperty) ignores tombstones, because the upper levels of the store are full of tombstones
+// of short-lived rows. A filtered iterator might therefore skip the block with a row's tombstone. It returns every live
+// row of the classes, and possibly deleted rows too.
 type classSet [4]uint64
 
 func (s *classSet) add(class byte)      { s[class/64] |= 1 << (class % 64) }
@@ -113,7 +114,8 @@ func (c *classCollector) FinishIndexBlock(b []byte) ([]byte, error) {
 
 func (c *classCollector) FinishTable(b []byte) ([]byte, error) { return c.table.append(b), nil }
 
-// classifiedBytes returns the size of the sstables in a range that have the property, and of those that lack it.
+// classifiedBytes returns two total sizes for the sstables in a key range: that of the sstables with classProperty, and
+// that of the sstables without it.
 func classifiedBytes(db *pebble.DB, start, end []byte) (with, without uint64, _ error) {
 	levels, err := db.SSTables(pebble.WithProperties(), pebble.WithKeyRangeFilter(start, end))
 	for _, table := range slices.Concat(levels...) {

@@ -8,8 +8,8 @@ type Filter struct {
 	remaining int // keys that can be added before it is full
 }
 
-// NewFilter returns a filter for size keys, at two bytes per key. When it is full, the false positive rate is about 1
-// in 1,000. Adding more keys raises the rate.
+// NewFilter returns a filter with a capacity of size keys, at two bytes per key. When the filter is full, its false
+// positive rate is about 1 in 1,000. Adding more keys raises the rate.
 func NewFilter(size int) *Filter {
 	return &Filter{blocks: make([][8]uint32, size*16/256+1), size: size, remaining: size}
 }

@@ -27,13 +27,13 @@ type Kind uint64
 
 func (k Kind) String() string { return fmt.Sprintf("command kind %d", uint64(k)) }
 
-// Subject is the entity whose rows a command changes. It determines the command's slot, and where its idempotency key
-// is stored.
+// Subject is the entity whose rows a command changes. It determines the command's slot, and where the command's
+// idempotency key is stored.
 type Subject struct {
 	Root    string      // the entity's name, such as a conversation ID or a user ID
 	Answers Answers     // the tables that store the results of its commands
 	Owner   wire.UserID // only this user and the app may send the command; if empty, the command checks access itself
-	Slots   bool        // true, with an empty Root, if the command addresses slots and not an entity; it then has no idempotency key
+	Slots   bool        // true, with an empty Root, if the command addresses slots and not an entity; such a command has no idempotency key
 	Slot    wire.Slot   // the first slot that such a command addresses
 }
 
@@ -50,8 +50,8 @@ type Header struct {
 	Age    uint64 // milliseconds since the client first sent the command; 0 on the first attempt
 }
 
-// Origin identifies the request that produced a command. It links the command's response, and the message that is
-// pushed to clients, to the sending session.
+// Origin identifies the request that produced a command. It links two things to the sending session: the command's
+// response, and the message that is pushed to clients.
 type Origin struct {
 	Node    string
 	Session uint64
@@ -140,7 +140,7 @@ func ReadHeader(in *bin.Reader, n *Names) Header {
 }
 
 // DecodeCommand decodes the output of EncodeCommand. newCommand must return an empty command of the given kind, or nil
-// for an unknown kind. Decoded bodies alias b, and IDs are copied.
+// for an unknown kind. In the decoded command, bodies (byte payloads) alias b, whereas IDs are copied.
 func DecodeCommand(b []byte, newCommand func(Kind) Command) (Header, Command, error) {
 	d := Decoder{newCommand: newCommand}
 	h, c, err := d.Command(b)

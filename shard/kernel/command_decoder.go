@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A Decoder decodes a sequence of commands for [Core.Apply], with few allocations. The returned header is valid only
-// until the next call. So is the returned command, if newCommand reuses its commands. Repeated IDs are interned.
+// A Decoder decodes a sequence of commands for [Core.Apply], with few allocations. The header that [Decoder.Command]
+// returns is valid only until the next call. The same limit applies to the returned command, if newCommand reuses its
+// commands. Repeated IDs are interned.
 type Decoder struct {
 	newCommand func(Kind) Command
 	in         bin.Reader

@@ -14,16 +14,16 @@ import (
 // Core is one replica's copy of a shard. Apply and Reload must be called from one goroutine. Queries, Record and Settle
 // may be called from any goroutine.
 //
-// Apply buffers its writes in memory. They are committed to the store ("settled") when the buffer is large, or when a
-// [View] is opened. One large batch costs a fraction of many small ones, and writes a frequently changed row only once.
-// Buffering does not reduce durability. The store has no WAL, so after a crash the Raft entries since its last flush
-// are replayed either way.
+// Apply buffers its writes in memory. The writes are committed to the store ("settled") when the buffer is large, or
+// when a [View] is opened. One large batch costs a fraction of many small ones, and writes a frequently changed row
+// only once. Buffering does not reduce durability. The store has no WAL, so a crash loses everything since the store's
+// last flush, whether it was buffered or committed. The Raft entries since that flush are then replayed.
 //
 // # Reads
 //
 // Sending a message reads three rows: the conversation's counters, its attributes and the sender's membership. Chat
-// lists and read positions add reads that mostly find nothing. Each read would search every level of the store, so
-// these in-memory layers are checked first:
+// lists and read positions add reads that mostly find nothing. Each read from the store would search every level of the
+// store, so the following in-memory layers are checked first:
 //
 //   - Each shard caches decoded rows, which Apply changes in place.
 //   - The node's [PackedCache] holds small rows, and the highest counter in each client's idempotency keys. A
@@ -34,13 +34,14 @@ import (
 //   - Each shard lists the keys of the tables that leaders read across slots ([keyLists]). That saves a seek in each
 //     slot.
 //
-// A [TableHint] says which tables are cached, filtered and listed. Only the last message of each conversation is
-// cached. No layer may change what apply writes. To check that, every second node of the simulator caches almost no
-// decoded rows, and its hash chain must match the others'. BenchmarkColdSend in package state compares the layers.
+// A [TableHint] says which tables are cached, filtered and listed. Of a conversation's messages, only the last one is
+// cached. The layers must never change what apply writes. To check that, half of the simulator's nodes cache almost no
+// decoded rows, and their hash chains must match those of the other nodes. BenchmarkColdSend in package state compares
+// the layers.
 //
-// The children of a split inherit all layers, except the decoded rows and the clients' counters. After a restart, a
-// merge or a snapshot, a shard loads its layers from the store. A background job then fills the key filter, and reads
-// use the filter for the slots that are already loaded.
+// The children of a split inherit all layers, except the decoded rows and the counters in the clients' idempotency
+// keys. After a restart, a merge or a snapshot, a shard loads its layers from the store. A background job then fills
+// the key filter, and reads use the filter for the slots that are already loaded.
 type Core struct {
 	*Source
 
@@ -69,14 +70,14 @@ type Core struct {
 
 // Options tune a Core. The zero value is ready to use.
 type Options struct {
-	// ScrubAt is called with each [Scrub] command, which can then hash the rows as they were right after the command.
-	// It is called on the goroutine of Apply and must not block. The Scrub pins the store's files, so it must be closed
-	// promptly. Default: scrubs do nothing.
+	// ScrubAt is called with each [Scrub] command. The Scrub can then hash the rows as they were right after the
+	// command. ScrubAt is called on the goroutine of Apply and must not block. The Scrub pins the store's files, so it
+	// must be closed promptly. Default: scrubs do nothing.
 	ScrubAt func(*Scrub)
 
-	// Tokens limits the two caches for idempotency keys. One has an item for each client instance, and the other for
-	// each 12-hour bucket of random keys. Each holds up to twice this many items between two calls of Apply. Default
-	// 4096.
+	// Tokens limits the two caches for idempotency keys. One cache has an item for each client instance, and the other
+	// has an item for each 12-hour bucket of random keys. Each cache holds up to twice this many items between two
+	// calls of Apply. Default 4096.
 	Tokens int
 
 	// Packed stores cached rows, and values evicted from the caches of decoded rows. Keys stores the filtered keys. All
@@ -101,20 +102,20 @@ type Options struct {
 	// Answers lists all tables in which the domain logic stores command results for retries.
 	Answers []Answers
 
-	// Cleanups lists the timer kinds of the domain logic that occur in most slots and that no user waits for. Timers of
-	// all other kinds are called deadlines, and take priority. See [Core.DueCleanups].
+	// Cleanups lists some of the domain logic's timer kinds: the kinds that occur in most slots and that no user waits
+	// for. Timers of all other kinds are called deadlines, and take priority over cleanups. See [Core.DueCleanups].
 	Cleanups []TimerKind
 
 	largeBytes int // from this size a shard is loaded partly in the background; smaller in tests
 }
 
 func (o Options) withDefaults() Options {
-	for _, one := range []struct {
+	for _, setting := range []struct {
 		option *int
 		usual  int
 	}{{&o.Tokens, 4096}, {&o.BatchBytes, 64 << 10}, {&o.Waiting, 100_000}, {&o.largeBytes, 16 << 20}} {
-		if *one.option <= 0 {
-			*one.option = one.usual
+		if *setting.option <= 0 {
+			*setting.option = setting.usual
 		}
 	}
 	return o
@@ -132,7 +133,7 @@ type LogEntry struct {
 // which must write through the Txn that it is given. The caller still owns db.
 func Open(db *pebble.DB, slots wire.SlotRange, opts Options, newSubjects func(*Txn) Subjects) (*Core, error) {
 	parent := opts.Parent
-	opts.Parent = nil // so that it can be collected
+	opts.Parent = nil // so that the garbage collector can free the parent
 	opts = opts.withDefaults()
 	c := &Core{
 		Source:  newSource(db, slots),
@@ -155,8 +156,9 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, newSubjects func(*T
 	return c, nil
 }
 
-// Reload drops the in-memory state and reads the record again. Call it after the shard's key range was replaced, and
-// before the next Apply. Call Settle before the replacement, so that no old buffered rows overwrite the new ones.
+// Reload drops the in-memory state and reads the record again. Call it after the rows in the shard's key range were
+// replaced, and before the next Apply. Call Settle before the replacement, so that no old buffered rows overwrite the
+// new rows.
 func (c *Core) Reload() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -166,8 +168,8 @@ func (c *Core) Reload() error {
 	return c.open(nil)
 }
 
-// open reads the record and builds the in-memory state. It inherits that state from parent if it can, and otherwise
-// loads it from the store. parent may be nil.
+// open reads the record and builds the in-memory state. It inherits that state from parent if possible, and otherwise
+// loads the state from the store. parent may be nil.
 func (c *Core) open(parent *Core) error {
 	c.reloads.Add(1)
 	c.unloaded = nil
@@ -192,7 +194,7 @@ func (c *Core) open(parent *Core) error {
 	c.shareMemory()
 	c.broken = nil
 	c.publishRecord()
-	c.reloads.Add(1) // again, because readers since the first increment saw the old record
+	c.reloads.Add(1) // increment again, because readers since the first increment still saw the old record
 	return nil
 }
 

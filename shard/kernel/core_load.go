@@ -101,8 +101,8 @@ func (c *Core) fillFilter() (changed bool, err error) {
 }
 
 // inherit takes over the in-memory state of the shard that this one was split from. A split therefore neither pauses
-// the shard's users nor empties the caches. It returns false, and takes nothing, unless this shard is exactly in the
-// state that a split of parent produces.
+// the shard's users nor empties the caches. If this shard is not exactly in the state that a split of parent produces,
+// inherit takes nothing and returns false.
 func (c *Core) inherit(parent *Core) (bool, error) {
 	parent.mu.Lock()
 	defer parent.mu.Unlock()

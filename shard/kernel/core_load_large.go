@@ -18,11 +18,11 @@ import (
 //   - its deadlines, which are the timers that a user waits for.
 //
 // The other timers (cleanups) and the idempotency keys are in nearly every slot, and are loaded in the background.
-// Until that finishes, expired data is deleted late, and idempotency keys are looked up in the store.
+// Until the background load finishes, expired data is deleted late, and idempotency keys are looked up in the store.
 //
-// A shard below 16 MiB visits all its slots when it opens. A larger shard does the same if more than a ninth of its
-// data is in files that lack [classProperty]. Release 0.3.0 and earlier wrote such files. That shard takes seconds to
-// open, until compactions or a move of the replica have replaced the files.
+// A shard below 16 MiB has no background load: it visits all its slots when it opens. A larger shard does the same if
+// more than a ninth of its data is in files that lack [classProperty]. Release 0.3.0 and earlier wrote such files. Such
+// a shard takes seconds to open, until compactions or a move of the replica have replaced the files.
 const (
 	// maxOpenDeadlines is how many deadlines are read while a shard opens. Others are found in the background.
 	maxOpenDeadlines = 10_000
@@ -37,8 +37,8 @@ type backgroundLoad struct {
 	tokens    int  // idempotency rows read so far
 }
 
-// isLarge reports whether the shard should be loaded in two phases. The first phase must read every sstable that lacks
-// [classProperty] in full, so there must be few of them.
+// isLarge reports whether the shard should be loaded in two phases. The first phase cannot skip any block of an sstable
+// that lacks [classProperty], so the shard must have few such sstables.
 func (c *Core) isLarge() (bool, error) {
 	with, without, err := classifiedBytes(dbOf(c.store), c.start, c.end)
 	return with >= uint64(c.opts.largeBytes) && without <= with/8, err
@@ -88,7 +88,7 @@ func (r *urgentRows) read(db *pebble.DB, start, end []byte) error {
 		switch key := candidates.Key(); {
 		case !r.wanted.has(classOf(key)):
 		case KeyTable(key) == tableTimer:
-			r.addDeadline(key) // a deleted timer only costs one extra scan
+			r.addDeadline(key) // not checked for deletion, because a deleted timer only costs one extra scan
 		case !live.SeekPrefixGE(key):
 			err = live.Error()
 		case KeyTable(key) == tableOutbox:
@@ -107,8 +107,9 @@ func (r *urgentRows) addDeadline(key []byte) {
 	r.found.list(pendingDeadlines, KeySlot(key), timerKeyDue(key))
 }
 
-// loadNextSlots reads the first timer and the idempotency keys of each of the next few slots. The caller holds c.mu,
-// which is released during the read. A stale read is safe, because apply records its own writes.
+// loadNextSlots loads the next few slots. For each slot, it reads the first timer and all random idempotency keys. The
+// caller holds c.mu, which is released during the read. The read might miss rows that apply writes meanwhile. That is
+// safe, because apply adds its own writes to the in-memory state.
 func (c *Core) loadNextSlots() error {
 	load, tables := c.unloaded, []byte{tableTimer}
 	slots := wire.SlotRange{First: load.slots.First, Last: load.slots.First + min(load.slots.Last-load.slots.First, loadSlots-1)}

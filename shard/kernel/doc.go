@@ -9,8 +9,9 @@
 // agree on. An unknown command is an error, which stops the process before the replicas diverge.
 //
 // Rows are stored in a Pebble database that has no WAL and may be shared with other shards. key.go describes the key
-// layout. All keys of a subject begin with its slot, so a shard is one key range. The first row of the range is the
-// shard's [Record], which holds the applied index. It is written in the same batch as the entries' changes.
+// layout. All keys of a subject begin with the subject's slot, and a shard owns a range of slots, so a shard is one key
+// range. The first row of the range is the shard's [Record], which holds the applied index. The Record is written in
+// the same batch as the entries' changes.
 //
 //   - command.go, raft_entry.go, result.go: commands, results and their durable encodings.
 //   - core.go, txn.go, batch.go, overlay*.go: the entry being applied, the write batch with its hash chain, and the

@@ -10,9 +10,9 @@ import (
 
 // tokenMillis is the lifetime of an idempotency key (a [Token]): 24 h, measured by the timestamps of Raft entries.
 //
-// There are two kinds of tokens. A random token is a string, and its lifetime starts at its command. A native token is
-// the ID of a client instance plus a counter n. The results for one instance form a ring buffer of 256 rows, called its
-// ring. A ring's lifetime starts again with each command.
+// There are two kinds of tokens. A random token is a string, and its lifetime starts when its command is applied. A
+// native token is the ID of a client instance plus a counter n. The results for one instance form a ring buffer of 256
+// rows, called the instance's ring. A ring's lifetime starts again with each command.
 const tokenMillis = 24 * 60 * 60 * 1000
 
 // tokenLife returns tokenMillis, unless a planted bug is enabled.
@@ -23,9 +23,10 @@ func tokenLife() int64 {
 	return tokenMillis
 }
 
-// MaxNativeAge is an age of a command, in milliseconds. A retry with a native token is refused if it is at least this
-// old and has no stored result, because its ring may have been deleted. The value is one hour less than tokenMillis,
-// and a command never spends that long in transit.
+// MaxNativeAge limits the age of a command ([Header.Age]), in milliseconds. A retry with a native token is refused if
+// the command is at least this old and has no stored result. The reason is that the ring with the result might have
+// been deleted. The limit is one hour less than tokenMillis. That margin is enough, because a command never spends an
+// hour in transit.
 const MaxNativeAge = tokenMillis - 60*60*1000
 
 // tokenRing is the cached state of one client instance's native tokens. It holds the highest n that succeeded. A
@@ -44,14 +45,14 @@ func unpackRing(_, b []byte) (*tokenRing, error) {
 
 // deduplicator looks up and stores one command's result under its idempotency key.
 //
-// A native token's row is at position n modulo 256 of the ring, so the 256th later command overwrites it. The last 256
+// A native token's row is at position n modulo 256 of the ring, so command n+256 overwrites the row. The last 256
 // values of n are called the retry window. A timer deletes a ring that has not been used for 24 h.
 //
-// Random tokens are grouped into half-day buckets. Apply ignores a token's row once it has expired, and a timer deletes
-// the bucket once all its tokens have expired.
+// Random tokens are grouped into half-day buckets. Apply ignores a token's row once the token has expired, and a timer
+// deletes the bucket once all its tokens have expired.
 //
-// Several results from one entry may share a row (a [Bundle]). That row is stored at the ring position of its last
-// result. By the time that position is overwritten, all its results are outside the retry window.
+// Several results from one entry can share a row (a [Bundle]). That row is stored at the ring position of its last
+// result. By the time that position is overwritten, all results in the row are outside the retry window.
 type deduplicator struct {
 	t     *Txn
 	token Token
@@ -114,8 +115,9 @@ func (m *deduplicator) lookupNative() (Result, bool) {
 	return m.handleMiss(highest)
 }
 
-// handleMiss handles a native token that has no stored result. Within the retry window, the command was either refused
-// or never seen, so it runs now. Below the window its outcome is unknown, so it is refused with TooOld.
+// handleMiss handles a native token that has no stored result. If the token is within the retry window, the command was
+// either refused or never seen, so the command runs now. If the token is older than the window, the command's outcome
+// is unknown, so the command is refused with TooOld.
 func (m *deduplicator) handleMiss(highest uint64) (Result, bool) {
 	m.t.response.newest = m.token.N > highest
 	if m.token.N+wire.TokenWindow <= highest || m.t.Header.Age >= MaxNativeAge {
@@ -211,9 +213,10 @@ func (m *deduplicator) storeRandom(r *Result) {
 	}
 	t.core.buckets.Put(bucket, new(tokenBucket))
 	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: bucket}
-	// After the shard's time is set back (a [Rewind]), future-dated rows move out of their bucket, but the bucket's
-	// timer stays. After a restart, the Bloom filter of tokens lacks that bucket. So the filter is used here only if
-	// there was no rewind.
+	// Set the bucket's timer unless it exists. Normally, a bucket that the Bloom filter of tokens lacks has no timer,
+	// which saves a read. That shortcut is wrong after the shard's time was set back (a [Rewind]). Future-dated rows
+	// then move out of their bucket, but the bucket's timer stays. A restart rebuilds the filter from the rows, so the
+	// filter lacks a bucket that has a timer.
 	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(bucket, t.Stamp) || t.Get(w.key()) == nil {
 		t.SetTimer(w.Due, w.Kind, w.Row)
 		t.core.tokens.add(bucket, t.Stamp)
@@ -266,7 +269,7 @@ func (m *deduplicator) addToRing(r *Result) {
 // storeNative appends a result to the ring's open bundle if it can, and otherwise starts a new row.
 func (m *deduplicator) storeNative(r *Result) {
 	t, n, b := m.t, m.token.N, &m.ring.bundle
-	needsOwnRow := len(r.Users) > 0 // it needs a new row, because erasing a user checks only a row's first result
+	needsOwnRow := len(r.Users) > 0 // erasing a user checks only a row's first result, so a result that lists users must start a row
 	if b.Open() && !needsOwnRow && n > m.ring.highest && n-m.ring.first < tokenSpan {
 		b.Value = appendLaterResult(b.Value, n, r)
 		if !mutant.On(mutant.BundleAtFirst) { // a planted bug, see package mutant
@@ -308,8 +311,8 @@ func sweepTokens(t *Txn, bucket []byte) {
 	t.core.buckets.Drop(bucket)
 }
 
-// maxPointDeletes is the largest bucket that is deleted row by row. Larger ones use a range deletion, whose tombstone
-// slows reads.
+// maxPointDeletes is the most rows that a bucket can have and still be deleted row by row. Larger buckets use a range
+// deletion, whose tombstone slows reads.
 const maxPointDeletes = 16
 
 // sweepTokenRing handles the timer of a client instance's ring. It deletes the ring if it has not been used for 24 h,

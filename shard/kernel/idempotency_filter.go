@@ -11,8 +11,9 @@ import (
 )
 
 // tokenFilter is an in-memory Bloom filter of the stored random tokens (idempotency keys). Nearly all commands are
-// first attempts, and looking up their absent rows would search every level of the store. The filter is a list of
-// parts, each of which covers one period. It only avoids reads, and never changes a result.
+// first attempts, so their tokens have no row. Without the filter, looking up such a token would search every level of
+// the store. The filter is a list of parts, each of which covers one period. The filter only avoids reads, and never
+// changes a result.
 type tokenFilter struct {
 	parts []*tokenPart // oldest first
 	// completeFrom is the entry time from which the filter covers all unexpired rows. 0 means always.
@@ -21,7 +22,7 @@ type tokenFilter struct {
 }
 
 const (
-	firstPart = 8 << 10   // capacity of the first part, in tokens; each later part doubles it
+	firstPart = 8 << 10   // capacity of the first part, in tokens; each later part has twice the capacity of the part before it
 	largePart = 128 << 10 // capacity of the fifth and later parts
 	maxParts  = 24        // some 3 million tokens in 6 MB
 	// maxLoaded limits how many token rows are read when a shard opens. If there are more, the filter is bypassed until
@@ -68,8 +69,8 @@ func (f *tokenFilter) grow() {
 	}
 }
 
-// fork returns a filter with the same tokens. It shares the existing parts, and adds new tokens only to a part of its
-// own.
+// fork returns a new filter with the same tokens. The new filter shares the existing parts, and adds new tokens only to
+// a part of its own.
 func (f *tokenFilter) fork() tokenFilter {
 	child := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom, loading: f.loading}
 	if len(child.parts) > 0 {

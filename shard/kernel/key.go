@@ -14,8 +14,8 @@ import (
 //	| slot (2 bytes) | table (1 byte) | ... |      numbers are big-endian, so bytes sort as numbers do
 //
 // In most tables, the subject comes next. A subject is the entity that owns the row, such as a conversation or a user.
-// It is encoded as its app and then its name, which is called the root. Each is prefixed with its length, so that no ID
-// is a prefix of another:
+// A subject is encoded as its app ID and then its name. The name is called the root. Both are prefixed with their
+// length, so that no encoded ID is a prefix of another:
 //
 //	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | m (1 byte) | root, m | rest |
 //

@@ -12,7 +12,8 @@ import (
 // its levels for such rows. The store's own Bloom filters do not help scans.
 //
 // The filter grows by adding larger parts. Keys are never removed, so an overfull filter is replaced by an empty one,
-// called the next generation. The shards then fill it from their rows. A KeyFilter is safe for concurrent use.
+// called the next generation. The shards then fill the new generation from their rows. A KeyFilter is safe for
+// concurrent use.
 type KeyFilter struct {
 	maxWords int
 	current  atomic.Pointer[filterGeneration]
@@ -25,8 +26,8 @@ type filterGeneration struct {
 	words  int // total over all parts
 }
 
-// filterWords is one part of the filter. Each key sets five bits of one word. The words are outside the Go heap, so
-// readers must keep the part alive.
+// filterWords is one part of the filter. Each key sets five bits of one word. The words are outside the Go heap, and
+// are freed when the part is garbage collected. So a reader must keep the part alive while it uses the words.
 type filterWords struct {
 	words []atomic.Uint64
 	keys  atomic.Int64
@@ -52,8 +53,8 @@ func (f *KeyFilter) Bytes() int64 { return 8 * int64(f.current.Load().words) }
 
 // growOrReplace grows or replaces the filter if needed, and returns the current generation.
 //
-// Once the filter is full and cannot grow, shards stop loading their stored keys into it. It is replaced only when new
-// writes have made it overfull. This avoids endless reloading of data that is too large for the filter.
+// Once the filter is full and cannot grow, shards stop loading their stored keys into it. The filter is replaced only
+// when new writes have made it overfull. This avoids endless reloading of data that is too large for the filter.
 func (f *KeyFilter) growOrReplace() *filterGeneration {
 	g := f.current.Load()
 	switch last := len(g.parts[len(g.parts)-1].words); {
@@ -68,7 +69,7 @@ func (f *KeyFilter) growOrReplace() *filterGeneration {
 // with returns a copy of the generation that has one more part, of the given size.
 func (g *filterGeneration) with(words int) *filterGeneration {
 	memory, free := reserve(8 * words)
-	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} // it is aligned, and has no pointers
+	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} // the memory is aligned, and holds no pointers
 	runtime.AddCleanup(part, func(free func()) { free() }, free)
 	return &filterGeneration{number: g.number, parts: append(slices.Clip(g.parts), part), words: g.words + words}
 }

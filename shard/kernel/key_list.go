@@ -111,9 +111,9 @@ func (l *keyLists) snapshot() listedKeys {
 	return l.shared
 }
 
-// listsRuleOut reports whether a view's key lists prove that a row of a cached table is absent. The [KeyFilter] cannot
-// prove that for a deleted row, because it never removes a key. That matters for short-lived rows, such as the marks on
-// changed conversations.
+// listsRuleOut reports whether a view's key lists prove that a row of a cached table is absent. The [KeyFilter] never
+// removes a key, so it cannot prove that a deleted row is absent. The lists can, which matters for short-lived rows,
+// such as the marks on changed conversations.
 func (m *rowMemory) listsRuleOut(key []byte) bool {
 	table := KeyTable(key)
 	if hint := m.hints[table]; !hint.Cached || !hint.Listed {

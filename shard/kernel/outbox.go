@@ -62,8 +62,8 @@ func (t *Txn) PendingNote(o *OutboxRef) OutboxNote {
 	return note
 }
 
-// AckOutbox is the command that deletes delivered rows from the outbox of the slot that wrote them. It deletes a row
-// only if its version matches exactly. Result.Count is the number of rows deleted.
+// AckOutbox is the command that deletes delivered rows from the outbox of the slot that wrote them. A stored row is
+// deleted only if its version equals the acknowledged version. Result.Count is the number of rows deleted.
 type AckOutbox struct {
 	Rows []OutboxRef
 }
@@ -127,7 +127,7 @@ const maxBatchRows = 500
 
 // OutboxBatches returns about limit undelivered rows, grouped and sorted by target slot. Batches for slots of the same
 // shard can share one [DeliverOutbox]. Targets for which skip returns true are left out. The caller skips targets that
-// are unreachable or have a delivery in flight, so that they do not delay the others.
+// are unreachable or have a delivery in flight, so that those targets do not delay the other targets.
 func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]OutboxBatch, error) {
 	if err := c.Settle(); err != nil {
 		return nil, err

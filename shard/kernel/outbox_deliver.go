@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeliverOutbox is the command that applies rows from other slots' outboxes in their target slots; see [OutboxRow].
-// Rows may be reordered, duplicated or late: the newest version wins.
+// DeliverOutbox is the command that takes rows from other slots' outboxes, and applies each row in its target slot; see
+// [OutboxRow]. Rows might be reordered, duplicated or late: the newest version wins.
 type DeliverOutbox struct {
 	Rows []OutboxRow
 }
@@ -56,8 +56,8 @@ func (c *DeliverOutbox) apply(t *Txn) Result {
 	return result
 }
 
-// inboxKey returns the key under which the target slot stores the last applied version of an outbox row. It is needed
-// for updates that write no other row in which the version could be stored:
+// inboxKey returns the key under which the target slot stores the last applied version of an outbox row. This key is
+// needed for an update that writes no other row that could hold the version. Its layout is:
 //
 //	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |
 func inboxKey(o *OutboxRef) []byte {

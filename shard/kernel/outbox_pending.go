@@ -13,8 +13,9 @@ import (
 // targetBlocks is the number of blocks of 256 consecutive slots.
 //
 // The number of outbox rows is limited for each block of target slots. The limit protects against a target shard that
-// stops accepting deliveries. It cannot be per shard: the shard that owns a target slot can change without any command
-// in this shard's log, so Apply must not depend on that. A limit per slot would allow far too large a backlog.
+// stops accepting deliveries. The limit cannot be per target shard. The owner of a target slot can change without any
+// command in this shard's log, so Apply must not depend on which shard the owner is. A limit per slot would allow far
+// too large a backlog.
 const targetBlocks = wire.Slots / 256
 
 func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
@@ -55,7 +56,7 @@ type pending struct {
 }
 
 // The index has three queues: deadlines, outbox rows and cleanups. Cleanups have their own queue, so that no deadline
-// waits behind a backlog of them. pendingQueues is the number of queues.
+// waits behind a backlog of cleanups. pendingQueues is the number of queues.
 const (
 	pendingDeadlines = iota
 	pendingOutbox
@@ -63,9 +64,9 @@ const (
 	pendingQueues
 )
 
-// slotEntry lists a slot that may have rows outside the mirror. Its field earliest is a lower bound of the due times of
-// those rows. Apply only lowers that bound. A query raises it after scanning the slot, unless Apply has written to the
-// slot in the meantime.
+// slotEntry is the entry of a listed slot, which is a slot that might have rows outside the mirror. The field earliest
+// is a lower bound of the due times of those rows. Apply only lowers that bound. A query raises the bound after
+// scanning the slot, unless Apply has written to the slot in the meantime.
 type slotEntry struct {
 	earliest int64
 	change   uint64 // the value of pending.mu.clock at the slot's last change
@@ -95,8 +96,8 @@ func dueOf(key []byte) int64 {
 	return 0
 }
 
-// write indexes a row that is being committed. A nil value is a deletion. The store need not have the row yet, because
-// a view waits for the commit.
+// write indexes a row that is being committed. A nil value is a deletion. The store need not have the row yet: a query
+// that finds the row's slot in the index reads the store through a view, and opening a view waits for the commit.
 func (p *pending) write(key, value []byte, now int64) {
 	queue, ok := p.queueOf(key)
 	if !ok {
@@ -137,7 +138,7 @@ func (p *pending) listLoaded(key []byte, withDeadlines bool) {
 	}
 }
 
-// hold sets a due timer aside, so that searches do not pass over it again and again.
+// hold sets a due timer aside, so that later searches do not have to find it and skip it again and again.
 func (p *pending) hold(key []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -274,8 +275,9 @@ func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, isWanted 
 	return s
 }
 
-// recordScan records the earliest due time in a slot, after a query has scanned the slot. The constant never means that
-// the slot has no rows. recordScan does nothing if the slot has changed since the search.
+// recordScan records first as the earliest due time in a slot, after a query has scanned the slot. If first equals the
+// constant [never], the slot has no rows in this queue. recordScan does nothing if the slot has changed since the
+// search.
 func (p *pending) recordScan(queue int, slot wire.Slot, before slotEntry, first int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

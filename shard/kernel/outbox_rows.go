@@ -20,7 +20,7 @@ const outboxKindEnd OutboxKind = 17 // one above the highest kind
 func (k OutboxKind) toUser() bool { return k != 2 && k != 3 && k != 14 }
 
 // An OutboxRef identifies one version of an outbox row. A row connects two entities, usually a conversation and a user.
-// Other kinds of entities put their names in the fields Conversation and User too.
+// If the entities are of other kinds, the fields Conversation and User still hold their names.
 type OutboxRef struct {
 	Kind         OutboxKind
 	App          wire.AppID
@@ -151,13 +151,13 @@ func readOutboxNote(r *bin.Reader) OutboxNote {
 // An OutboxRow is an update from one slot to another. For example, a conversation reports a new membership to the
 // member's slot. There are no transactions across slots, so such updates go through a transactional outbox:
 //
-//  1. The command writes the row under its own slot, in the same batch as its change.
-//  2. The shard's leader proposes it to the target's shard in a [DeliverOutbox].
-//  3. The leader deletes it with an [AckOutbox]. The next delivery does not wait for that.
+//  1. A command writes the row under the command's own slot, in the same batch as the command's change.
+//  2. The shard's leader proposes the row to the target's shard in a [DeliverOutbox].
+//  3. The leader deletes the row with an [AckOutbox]. The next delivery does not wait for that deletion.
 //
-// After a failover or a failed acknowledgement, the row is delivered again. Each row has a version: a
-// newer one replaces one that is still waiting, and the target ignores versions that are not newer than
-// its own. So order and repetition do not matter.
+// After a failover or a failed acknowledgement, the row is delivered again. Each row has a version. In the outbox, a
+// newer version replaces a version that is still waiting. The target ignores any version that is not newer than the
+// last one that it applied. So order and repetition do not matter.
 type OutboxRow struct {
 	OutboxRef
 	OutboxNote

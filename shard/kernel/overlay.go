@@ -52,8 +52,8 @@ const (
 	writeBytes = 16
 )
 
-// large reports whether the batch should be committed. That is the case after limit bytes of writes, or when its writes
-// and reads would outgrow the memory that clear retains.
+// large reports whether the batch should be committed. That is the case after limit bytes of writes. It is also the
+// case when the batch's writes and reads would soon need more memory than [overlay.clear] keeps for the next batch.
 func (o *overlay) large(limit int) bool {
 	return o.bytes >= limit || o.count >= keptRows/2 || o.arena.used > max(keptChunks, 2*limit/arenaChunk)
 }
@@ -190,9 +190,9 @@ func (o *overlay) written(lo, hi []byte) []*overlayRow {
 }
 
 // slots returns the slots of a range that the batch has written to, in no order.
-func (o *overlay) slots(of wire.SlotRange) (written []wire.Slot) {
+func (o *overlay) slots(slotRange wire.SlotRange) (written []wire.Slot) {
 	for _, p := range o.sorted {
-		if slot := p.slot(); of.Contains(slot) {
+		if slot := p.slot(); slotRange.Contains(slot) {
 			written = append(written, slot)
 		}
 	}
@@ -224,7 +224,7 @@ func (o *overlay) clearIndexes() {
 		clear(o.heads)
 		return
 	}
-	for i := o.hashed - 1; i >= 0; i-- { // newest first, because a row's probe sequence passes through older rows
+	for i := o.hashed - 1; i >= 0; i-- { // newest first, because finding a row in the hash table can pass through the positions of older rows
 		if r := o.at(i); r.key != nil {
 			o.table[o.probe(r.key, r.hash)] = 0
 			delete(o.heads, slotTable(r.key))

@@ -17,8 +17,8 @@ func (p rowRef) slot() wire.Slot { return wire.Slot(p >> 40) }
 
 // inOrder yields the last write to each key, in key order.
 //
-// Rows are first sorted by slot and table, which needs no key comparisons. That sort is stable, and the rows of one
-// table are nearly always written in key order already.
+// Rows are first sorted by slot and table, which needs no key comparisons. That sort is stable, so the rows of one
+// table stay in write order. They are nearly always written in key order, which leaves little work for the sort by key.
 func (o *overlay) inOrder(yield func(*overlayRow) bool) {
 	o.sortByTable()
 	for rest := o.sorted; len(rest) > 0; {
@@ -65,9 +65,9 @@ func (o *overlay) sortByTable() {
 	}
 }
 
-// sortByKey sorts the rows of one slot and table by key, and rows with equal keys in write order. It reports whether
-// any key is repeated. The comparison function detects this, because a sort must compare every pair that ends up
-// adjacent.
+// sortByKey sorts the rows of one slot and table by key. Rows with equal keys stay in write order. It reports whether
+// any key is repeated. The comparison function sees every repeated key, because equal keys end up adjacent, and a sort
+// must compare every pair that ends up adjacent.
 func (o *overlay) sortByKey(rows []rowRef) (repeated bool) {
 	slices.SortFunc(rows, func(a, b rowRef) int {
 		if order := bytes.Compare(o.at(a.row()).key, o.at(b.row()).key); order != 0 {

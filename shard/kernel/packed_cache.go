@@ -15,12 +15,13 @@ import (
 // bytes, evicts the oldest values first, and is safe for concurrent use.
 //
 // The cache is divided into stripes, each with its own lock. A stripe has a circular log of records, and a hash index
-// into that log. The index consists of buckets, and each entry of a bucket is called a way. A way holds a tag, which is
-// part of a key's hash, and the position of the key's record.
+// into that log. The index consists of buckets, and each entry of a bucket is called a way. A way holds two things: a
+// tag and the position of a key's record. The tag is part of the key's hash.
 //
-// The memory is outside the Go heap, because on the heap the garbage collector would double its cost. Pages are touched
-// only as the cache fills. Until the cache is nearly full, new values reuse the space of values that were dropped, have
-// expired or have moved. Otherwise short-lived rows would eventually fill the cache, even with little live data.
+// The memory is outside the Go heap, because on the heap the garbage collector would double the cache's memory use.
+// Pages are touched only as the cache fills. Until the cache is nearly full, new values reuse the space of values that
+// were dropped, have expired or have moved. Without that reuse, short-lived rows would eventually fill the cache, even
+// with little live data.
 type PackedCache struct {
 	stripes [packedStripes]packedStripe
 	expired int64 // the last step of [PackedCache.Expire]; 0: there was none
@@ -38,14 +39,14 @@ const (
 	// idleBit in the length marks a record that has not been used since the last pass of [PackedCache.Expire].
 	idleBit = 1 << 15
 	// A hole is a freed record. Holes are listed in size classes that are holeClassBytes wide. An allocation searches
-	// holeClasses classes, starting at its own.
+	// holeClasses classes, starting at the class of the requested size.
 	holeClassBytes, holeClasses = 8, 12
 	// A bucket of the index has the tags of its ways (4 bytes each), followed by their positions (4 bytes each). A free
 	// way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
 	// bucketLoad is the average number of used ways per bucket at which the index doubles. A key takes the emptier of
-	// two buckets, so few buckets are full before that.
+	// two buckets, so few buckets are full before the index reaches this load.
 	bucketLoad = 14
 )
 
@@ -57,8 +58,8 @@ type packedStripe struct {
 	index   []byte // the number of buckets is a power of two; the slice grows within its capacity
 	used    int    // ways in use
 
-	// holes has a free list for each size class. A link is a position plus one. The first bytes of a hole link to the
-	// next hole, and the rest of its header still gives its size.
+	// holes has a free list for each size class. A link in such a list is a hole's position plus one. The first bytes
+	// of a hole hold the link to the next hole. The rest of the hole's record header still gives the hole's size.
 	holes [(recordHead+maxPackedBytes+math.MaxUint8)/holeClassBytes + 1]uint32
 }
 
@@ -148,14 +149,15 @@ func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) 
 		s.append(s.chooseWay(key), key, value, 0)
 	case unused >= 0 && unused <= math.MaxUint8: // the count of unused bytes must fit in one byte
 		writeRecord(record, key, value)
-	default: // reallocate with spare bytes, because it will probably grow again
+	default: // reallocate with spare bytes, because the value will probably grow again
 		s.release(w, record)
 		s.append(w, key, value, min(len(value)/4, math.MaxUint8))
 	}
 }
 
-// fill adds a value for an absent key, if isCurrent returns true. It calls isCurrent under the lock. So fill never
-// leaves a stale value behind, provided that a writer first makes isCurrent false and then calls put or drop.
+// fill adds a value for an absent key, if isCurrent returns true. It calls isCurrent under the stripe's lock. A writer
+// must first make isCurrent false, and then call put or drop. Then either fill sees that its value is stale, or the
+// writer's call comes later and removes that value.
 func (p *PackedCache) fill(key keyHash, value []byte, isCurrent func() bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
@@ -180,7 +182,7 @@ func (p *PackedCache) drop(key keyHash) {
 // oldAge is the age from which a value is about to be overwritten.
 func (s *packedStripe) oldAge() int { return len(s.log) / 4 * 3 }
 
-// reusesHoles reports whether holes may still be reused. That ends when the first record reaches oldAge, because a
+// reusesHoles reports whether holes are still reused. Reuse ends when the log's first record reaches oldAge, because a
 // value that is put in an old hole would soon be evicted.
 func (s *packedStripe) reusesHoles() bool { return s.written <= uint64(s.oldAge()) }
 
@@ -259,8 +261,8 @@ func (s *packedStripe) find(key keyHash) (way, []byte) {
 	return 0, nil
 }
 
-// chooseWay returns a way for a new key. It is a free way in the emptier of the key's two buckets. If both are full, it
-// is the way of their oldest value.
+// chooseWay returns a way for a new key. The result is a free way in the emptier of the key's two buckets. If both
+// buckets are full, the result is the way of the oldest value in them.
 func (s *packedStripe) chooseWay(key keyHash) way {
 	if s.used >= len(s.index)/bucketBytes*bucketLoad && len(s.index) < cap(s.index) {
 		s.grow()
@@ -325,7 +327,7 @@ func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	if at+size > len(s.log) {
 		s.written, at = s.written+uint64(len(s.log)-at), 0
 	}
-	if at == 0 { // free stale ways once per lap, before positions wrap and make them look valid
+	if at == 0 { // free stale ways once per lap, before the 32-bit positions wrap around and make those ways look valid
 		for old := range s.usedWays(way(len(s.index))) {
 			if s.age(old) > len(s.log) {
 				s.free(old)

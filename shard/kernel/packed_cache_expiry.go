@@ -5,18 +5,19 @@ import (
 	"time"
 )
 
-// Expiry makes one pass over the cache every eight hours. The cache is divided into stripes with separate locks, and
-// each step of the pass covers one slice of one stripe, so it holds that lock only briefly.
+// Expiry makes one pass over the cache every eight hours. The cache is divided into stripes with separate locks. Each
+// step of the pass covers one slice of one stripe, so a step holds the stripe's lock only briefly.
 const (
 	expirySlices = 64 // steps per stripe
 	expirySteps  = packedStripes * expirySlices
 	expiryStep   = 8 * time.Hour / expirySteps
 )
 
-// Expire drops values that have not been used for 8 to 16 hours, such as the rows of inactive users and rows that a
-// range deletion has made unreachable. One goroutine must call it every few seconds.
+// Expire drops values that have not been used for 8 to 16 hours. Examples are the rows of inactive users, and rows that
+// a range deletion has made unreachable. One goroutine must call Expire every few seconds.
 //
-// Eight hours is long enough to keep a row overnight. Keeping it longer would save at most three store reads a day.
+// Eight hours is long enough to keep a row overnight. Keeping the row longer would save at most three reads of it from
+// the store each day.
 func (p *PackedCache) Expire(now time.Time) {
 	due := now.UnixMilli() / expiryStep.Milliseconds()
 	for step := max(p.expired, due-expirySteps) + 1; p.expired != 0 && step <= due; step++ {

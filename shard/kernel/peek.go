@@ -7,9 +7,10 @@ import "errors"
 //
 // Peek is for the few rows that a leader reads after each entry. A [View] would force a separate commit for every
 // entry, and then search the store for rows that Apply has just written. Peek reads the buffered rows instead, as Apply
-// does. Peek blocks Apply, so the function must be brief, and must not call back into the shard.
+// does. Peek blocks Apply, so the function read must be brief, and must not call back into the shard.
 //
-// Values are valid only until the function returns. Each scan must stay within one slot and table.
+// The values that the Reader returns are valid only during the call of read. Each scan must stay within one slot and
+// table.
 func (s *Source) Peek(read func(Reader)) error {
 	if s.peek != nil {
 		if done, err := s.peek(read); done {

@@ -49,8 +49,8 @@ func AppendEntryAt(b []byte, level uint32, stampMillis int64, commands [][]byte)
 	return appendEntryBody(append(b, levelVersion, byte(level)), stampMillis, commands)
 }
 
-// EntryLevel returns the format level that an entry is marked with, or 0. Code that repacks an
-// entry must pass it to [AppendEntryAt], or the commands are applied under older rules.
+// EntryLevel returns the format level that an entry is marked with, or 0. Code that repacks an entry must pass this
+// level to [AppendEntryAt]. Otherwise the commands are applied under the rules of an older level.
 func EntryLevel(entry []byte) uint32 {
 	if len(entry) < 2 || entry[0] != levelVersion {
 		return 0

@@ -32,12 +32,12 @@ type Result struct {
 }
 
 // RelationVersion applies to a command that changes the relationship of two users. It returns the version that both
-// users' contact lists reach once the change has been delivered to them. It is 0 if nothing changed.
+// users' contact lists reach once the change has been delivered to those lists. The version is 0 if nothing changed.
 func (r *Result) RelationVersion() uint64 { return r.Login }
 
 // ShownTime applies to a command that sends a message. It returns the message's time as Quorate's own client protocol
-// shows it. That time is Count milliseconds before Timestamp. Count is nonzero only after a wrong clock gave an earlier
-// message a time in the future.
+// shows it. That time is Count milliseconds before Timestamp. Count is nonzero only if an earlier message was dated in
+// the future by a wrong clock.
 func (r *Result) ShownTime() int64 { return r.Timestamp - int64(r.Count) }
 
 // RetryAfter returns how long to wait after the refusal [TooSoon]. It is 0 for any other result.

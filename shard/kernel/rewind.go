@@ -13,30 +13,30 @@ const MaxAheadMillis = 10_000
 // RewindLevel is the format level from which a shard's time can go back.
 const RewindLevel = 16
 
-// Rewind is the command that sets back the time of a shard that is more than [MaxAheadMillis] ahead. The new time
-// applies from the next entry. Stored rows may then hold future times, and need a repair. If the shard is not ahead,
-// the command performs one step of that repair. It is safe to repeat. Result.More is true if the repair has not
-// finished.
+// Rewind is the command that sets a shard's time back, if that time is more than [MaxAheadMillis] ahead of the real
+// time. The new time applies from the next entry. Stored rows might then hold future times, and need a repair. If the
+// shard's time is not ahead, the command performs one step of that repair instead. The command is safe to repeat.
+// Result.More is true if the repair has not finished.
 //
-// A shard's time is the highest timestamp of its entries, so a wrong clock can leave it in the future. Its time then
-// stands still, and its timers are late. A leader with a trusted clock corrects this in two stages.
+// A shard's time is the highest timestamp of its entries, so a wrong clock can leave that time in the future. The
+// shard's time then stands still, and its timers are late. A leader with a trusted clock corrects this in two stages.
 //
-// The first stage begins when the shard has stayed ahead for 7 s. The leader proposes a Rewind, which sets the time to
-// [Rewind.Target].
+// The first stage begins when the shard's time has stayed ahead for 7 s. The leader proposes a Rewind, which sets the
+// time to [Rewind.Target].
 //
 // In the second stage, the leader proposes further Rewinds. Each makes the [Repairer] correct some rows, and the shard
-// keeps serving requests. The position of the repair is in the shard's [Record], so it survives failovers and
-// snapshots. After a split or merge, the repair starts again.
+// keeps serving requests. The position of the repair is in the shard's [Record], so the position survives failovers and
+// snapshots. After a split or merge, an unfinished repair starts again from the beginning.
 //
 // Version numbers keep growing across a rewind, because they use [Txn.Monotonic]. Idempotency keys stay valid for at
-// least 24 hours more. If event delivery has to catch up from a position before the rewind, it resumes from the time of
-// the rewind, and may repeat events.
+// least 24 hours after the rewind. If event delivery has to catch up from a position before the rewind, delivery
+// resumes from the time of the rewind, and might repeat events.
 //
-// A point-in-time restore to a time after the rewind includes all entries before the rewind. A restore to a time
-// between the clock's jump and the rewind gives the shard as it was at the jump.
+// A point-in-time restore to a time after the rewind includes all entries before the rewind. If the restore's target
+// time is after the wrong clock jumped ahead but before the rewind, the restore gives the shard as it was at the jump.
 //
 // The Raft group for the cluster's metadata needs no rewind, because each of its commands carries its own time. If a
-// change to an app is dated in the future, a restore treats it as made at the time of the next change.
+// change to an app is dated in the future, a restore treats that change as made at the time of the next change.
 type Rewind struct {
 	Slot wire.Slot // any slot of the shard
 	Now  int64     // the trusted time, in milliseconds since 1970
@@ -57,7 +57,8 @@ func (c *Rewind) Append(b []byte) []byte {
 func (c *Rewind) Decode(in *bin.Reader) { c.Slot, c.Now = ReadSlot(in), in.Varint() }
 
 // Target returns the time to rewind to, given the leader's timestamp on the entry. It takes the later of that timestamp
-// and Now, because the command may be old, or may have reached another leader.
+// and the field Now. Now alone might be out of date, because the command might have been delayed, or might have reached
+// another leader.
 func (c *Rewind) Target(proposed int64) int64 {
 	if mutant.On(mutant.StaleRewind) { // a planted bug, see package mutant
 		return c.Now
@@ -74,8 +75,8 @@ func (c *Rewind) apply(t *Txn) Result {
 	if jumps.Repairing() {
 		step := repairStep{repairs: t.rowRepairs(), slots: repairSlots, rows: repairRows}
 		jumps.Cursor = string(step.run(t, []byte(jumps.Cursor), t.slotRange.Last))
-		// The Bloom filter of idempotency keys has dropped keys because of the wrong time. Their rows are valid again,
-		// so bypass the filter until they expire.
+		// While the shard's time was ahead, the Bloom filter of idempotency keys dropped keys that seemed to have
+		// expired. The rows of those keys are valid again, so bypass the filter until those rows expire.
 		if !mutant.On(mutant.RewindKeepsFilter) { // a planted bug, see package mutant
 			t.core.tokens.completeFrom = max(t.core.tokens.completeFrom, t.Stamp+tokenMillis)
 		}

@@ -98,8 +98,8 @@ func (t *Txn) repairTimer(subjects Repairer, key []byte) int {
 	return 1
 }
 
-// repairRandomToken repairs the row of a random idempotency key that is dated in the future. It stores the response
-// again under the current time, so that retries find it for the next 24 h.
+// repairRandomToken repairs the row of a random idempotency key, if the row is dated in the future. It stores the row's
+// response again under the current time, so that retries find the response for the next 24 h.
 func (t *Txn) repairRandomToken(key, value []byte) int {
 	row, err := decodeTokenRow(value)
 	if err != nil || row.stamp <= t.Stamp {

@@ -8,11 +8,13 @@ import (
 // Bundle is a row that several commands of one Raft entry append to, and that is written only once. This pays off
 // because the store's cost per row is far higher than its cost per byte.
 //
-// A bundle is open until it is written. An open bundle is invisible to reads, so only a [Bundler] may open one. A
-// slot's bundles are written before any other kind of command runs in that slot, and at the end of the entry.
+// A bundle is open until it is written. An open bundle is invisible to reads, so only a [Bundler] is allowed to open
+// one. A slot's bundles are written before a command that is not a Bundler runs in that slot. They are also written at
+// the end of the entry.
 //
-// For example, the messages that a user sends in one entry share the row that excludes them from that user's unread
-// count. The stored responses for a client's retries also share rows, up to 16 in each: see [deduplicator].
+// For example, the messages that a user sends in one entry share the row that excludes those messages from that user's
+// unread count. The responses that are stored for a client's retries also share rows, with up to 16 responses in each
+// row: see [deduplicator].
 type Bundle struct{ Key, Value []byte }
 
 // Open reports whether the row is still unwritten and can be appended to.
@@ -29,8 +31,8 @@ type bundles struct {
 	free      []Bundle // buffers of written bundles, for reuse
 }
 
-// OpenBundle writes b if it is open, and then reopens it with a copy of the given row. If the current command may not
-// bundle, the row is written at once and b stays closed.
+// OpenBundle writes b if b is open, and then reopens b with a copy of the given row. If the current command is not
+// allowed to open bundles, the given row is written at once and b stays closed.
 func (t *Txn) OpenBundle(b *Bundle, key, value []byte) {
 	t.WriteBundle(b)
 	if !t.bundles.inCommand {
@@ -52,8 +54,8 @@ func (t *Txn) WriteBundle(b *Bundle) {
 	}
 }
 
-// prepareBundles writes the open bundles that the command might read: those of its slot, or all of them if it addresses
-// several slots.
+// prepareBundles writes the open bundles that the command might read. These are the bundles of the command's slot, or
+// all bundles if the command addresses several slots.
 func (t *Txn) prepareBundles(c Command, slot wire.Slot, several bool) {
 	_, bundler := c.(Bundler)
 	t.bundles.inCommand = t.bundles.inEntry && bundler

@@ -11,7 +11,8 @@ type Cache[V any] struct {
 	young, old map[string]*V
 	limit      int // size of one generation
 
-	// A packed copy may be stale while a generation holds the value. It is replaced when the value is evicted.
+	// While the young or old generation holds a value, the value's copy in the PackedCache might be stale. That copy is
+	// replaced when the value is evicted from the old generation.
 	packed  *PackedCache // if nil, evicted values are discarded
 	codec   Codec[V]
 	hasher  keyHasher
@@ -41,7 +42,8 @@ type Codec[V any] struct {
 // NewCache returns a cache that starts a new generation once the current one exceeds limit values.
 func NewCache[V any](limit int) *Cache[V] { return NewTieredCache(limit, nil, Codec[V]{}) }
 
-// NewTieredCache is like [NewCache], but evicted values move to the cache packed, unless that is nil.
+// NewTieredCache is like [NewCache], but evicted values move to the given PackedCache. If the parameter packed is nil,
+// they are discarded.
 func NewTieredCache[V any](limit int, packed *PackedCache, codec Codec[V]) *Cache[V] {
 	c := &Cache[V]{limit: limit, packed: packed, codec: codec}
 	c.Clear()

@@ -7,8 +7,8 @@ import (
 )
 
 // A [TableHint.Latest] table has one cached row for each subject, such as a conversation, so the cache does not grow
-// with the table. The cached row is the last one written. If no written row is cached, it is the first one read. The
-// cached value holds the key's suffix, which is the part after the subject:
+// with the table. The cached row is normally the subject's last written row. If the subject has no row in the cache,
+// the next row that is read is cached. The cached value holds the key's suffix, which is the part after the subject:
 //
 //	| length of the suffix (1 byte) | suffix | value |
 //

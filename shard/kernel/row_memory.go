@@ -17,8 +17,10 @@ import (
 // absent keys.
 //
 // A rowMemory value describes the store after one commit. A [View] of that commit can keep using the value after later
-// commits, for two reasons. The filter only gains keys, and a cached row is used only if its slot has not been written
-// since. Only Apply changes a rowMemory. Views get a copy, and add the rows that they read to the shared cache.
+// commits, for two reasons. First, the filter only gains keys. Second, a cached row is used only if its slot has not
+// been written since the view's commit.
+//
+// Only Apply changes a rowMemory. Each view gets a copy, and adds the rows that it reads to the shared cache.
 type rowMemory struct {
 	applied, chain uint64 // the commit's [Record.Applied] and [Record.Chain], which identify it
 
@@ -41,7 +43,7 @@ type rowMemory struct {
 // slotVersion lets a reader check that a slot's cached rows still match the reader's commit.
 type slotVersion struct {
 	applied atomic.Uint64 // last commit that wrote a cached row; stored before the cache is changed
-	epoch   atomic.Uint64 // part of the cache keys, so that a range deletion can invalidate them all
+	epoch   atomic.Uint64 // part of the slot's cache keys, so that a range deletion can invalidate all of the slot's cached rows
 }
 
 func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
@@ -78,9 +80,11 @@ func (m *rowMemory) cacheKey(key []byte, v *slotVersion) keyHash {
 	return h
 }
 
-// cached appends the value that is cached under a key to dst. It returns false if there is none, or if the key's slot
-// was written after the commit that m describes. It reads the slot's version last, because a commit stores the version
-// before it changes the cache.
+// cached appends to dst the value that is cached under a key. It returns false if there is no such value, or if the
+// key's slot was written after the commit that m describes.
+//
+// The slot's version must be read after the value. A commit stores the version before it changes the cache, so a reader
+// that got a later commit's value also sees that commit's version.
 func (m *rowMemory) cached(dst, key []byte, v *slotVersion) ([]byte, bool) {
 	if v == nil {
 		return nil, false
@@ -236,7 +240,8 @@ const (
 	seekRows = 16
 )
 
-// filterReplaced grows the filter if needed, and reports whether the shard must load its keys into it again.
+// filterReplaced grows or replaces the filter if needed. It reports whether the filter was replaced since the shard
+// loaded its keys, in which case the shard must load them again.
 func (m *rowMemory) filterReplaced() bool {
 	return m.filter != nil && m.filter.growOrReplace().number != m.generation
 }

@@ -39,13 +39,14 @@ func newMirror(from int) mirror {
 	})}}
 }
 
-// get returns a row's value, which is never changed, or nil.
+// get returns a row's value, or nil if the mirror lacks the row. The mirror never modifies the returned bytes.
 func (m *mirror) get(key []byte) []byte {
 	r, _ := rowsOf(m).Get(mirrorRow{key: key})
 	return r.value
 }
 
-// put stores a copy of a row, and reports whether it fit. If it did not, any older value of the key is dropped.
+// put stores a copy of a row, and reports whether the row fit. If the row did not fit, any older value of the key is
+// dropped.
 func (m *mirror) put(key, value []byte) bool {
 	if m.bytes+(mirrorRow{key, value}).size() > maxMirrorBytes {
 		m.delete(key)

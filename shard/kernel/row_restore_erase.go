@@ -10,7 +10,7 @@ import (
 // Owner describes what a row belongs to, as derived from its key.
 type Owner struct {
 	App wire.AppID
-	Row []byte    // the key itself, or for a timer the key of its row; nil for outbox and inbox rows
+	Row []byte    // the key itself, or for a timer the key of the row that the timer acts on; nil for outbox and inbox rows
 	Ref OutboxRef // set for outbox rows, and for inbox rows, which record what a slot has received from an outbox
 
 	Timer, Outbox bool // the row is a timer or an outbox row, so restoring it triggers an action

@@ -11,11 +11,11 @@ import (
 //
 //	| whole (1 byte) | n (1 byte) | suffix, n bytes | m (1 byte) | value, m bytes | ... |
 //
-// The rows are in key order, with no gaps up to the end of the group. If the first byte is 1, the tail is "whole": it
-// contains the entire group.
+// The rows are in key order. The tail omits no row between its first row and the end of the group. If the first byte is
+// 1, the tail is "whole": it contains the entire group.
 type tail []byte
 
-// maxTailBytes fits about 20 of the small rows that adjust unread counts, or 4 membership rows.
+// maxTailBytes is enough for about 20 of the small rows that adjust unread counts, or for 4 membership rows.
 const maxTailBytes = 240
 
 // tailLimits returns how large a group's tail may be, and how many of its rows are read from the store at once.

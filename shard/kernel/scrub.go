@@ -12,7 +12,7 @@ import (
 )
 
 // Scrub is the command that compares replicas. Each replica hashes the rows of the given slots as they are right after
-// the command. It changes nothing.
+// the command. The command changes no rows.
 type Scrub struct {
 	Slots wire.SlotRange
 	ID    uint64 // identifies the scrub in the replicas' reports
@@ -63,8 +63,8 @@ func (s *Core) startScrub(c *Scrub) (bool, error) {
 }
 
 // Hash returns a hash of all rows in the slots, except the shard's record. After each row it calls pace with the row's
-// size, so that the caller can throttle it. If pace returns false, Hash stops and ok is false. Hash may be called once,
-// from any goroutine.
+// size, so that the caller can throttle the reads. If pace returns false, Hash stops and ok is false. Hash must be
+// called at most once, and any goroutine can call it.
 func (c *Scrub) Hash(pace func(bytes int) bool) (hash uint64, ok bool, err error) {
 	var d xxhash.Digest
 	d.Reset()

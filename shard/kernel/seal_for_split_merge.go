@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Seal freezes a shard for a split or merge. No row changes after it, and every command is refused with [Sealed]. All
-// replicas that have applied it therefore hold the same rows, from which the child shards start.
+// Seal is the command that freezes a shard for a split or merge. After a Seal, no row changes, and every command is
+// refused with [Sealed]. All replicas that have applied the Seal therefore hold the same rows, from which the child
+// shards start.
 type Seal struct {
 	Slots wire.SlotRange // must be the shard's whole range
 }

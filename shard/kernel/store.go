@@ -10,13 +10,14 @@ import "github.com/cockroachdb/pebble/v2"
 // generic code again. In this package, only plain functions may have such types in their signatures.
 // TestStorageStaysBehindItsOwners checks that.
 //
-// An interface with methods would also hide the type, but it would move options and callbacks to the heap.
+// An interface with the DB's methods would also hide the type, but the options and callbacks that are passed to those
+// methods would escape to the heap.
 type store struct{ db any }
 
 func dbOf(s store) *pebble.DB { return s.db.(*pebble.DB) }
 
-// iterator hides a *pebble.Iterator, for the reason given at [store]. Keys escape in Pebble
-// anyway, so this interface costs no allocation.
+// iterator hides a *pebble.Iterator, for the reason given at [store]. Keys that are passed to Pebble escape to the heap
+// anyway, so this interface costs no extra allocation.
 type iterator interface {
 	First() bool
 	Last() bool

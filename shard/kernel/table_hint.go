@@ -14,8 +14,9 @@ type TableHint struct {
 	Recent bool
 	// Filter is the part of each key that is entered into the [KeyFilter].
 	Filter FilterPart
-	// Tail is for a table that is scanned backwards for a few small rows. The [PackedCache] keeps the last rows of each
-	// group of keys that share the prefix chosen by Filter. It cannot be combined with Cached.
+	// Tail is for a table that is scanned backwards for a few small rows. Keys that share the prefix that Filter
+	// selects form a group, and the [PackedCache] keeps the last rows of each group. Tail cannot be combined with
+	// Cached.
 	Tail bool
 	// Listed is for a table that is read across all slots and often has few rows. Its keys are kept in
 	// memory for [View.NextInTable].
@@ -23,9 +24,9 @@ type TableHint struct {
 	// Latest keeps the last written row of each subject, such as a conversation, in the [PackedCache]. It cannot be
 	// combined with Cached or Tail.
 	Latest bool
-	// Kinds is for a cached and filtered table that holds several kinds of rows. In its keys, the byte after the
-	// subject's name gives the kind. Kinds has a hint for each value of that byte. Such a hint replaces the table's
-	// hint if its Filter is [FilterKind].
+	// Kinds is for a cached and filtered table that holds several kinds of rows. In the keys of such a table, the byte
+	// after the subject's name gives the kind. Kinds has a hint for each value of that byte. A kind's hint replaces the
+	// table's hint only if the kind's hint has the Filter [FilterKind].
 	Kinds *TableHints
 }
 
@@ -108,7 +109,7 @@ func (h *TableHints) withKernelTables(answers []Answers) *TableHints {
 	for _, a := range answers {
 		all[a.Native] = TableHint{Filter: filterRing}
 	}
-	all[tableOutbox] = TableHint{Recent: true, Filter: FilterKey} // for a backlog that is too large for its in-memory copy
+	all[tableOutbox] = TableHint{Recent: true, Filter: FilterKey} // for an outbox backlog that is too large for the outbox's in-memory copy
 	all[tableTimer] = TableHint{Recent: true}
 	return &all
 }

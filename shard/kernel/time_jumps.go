@@ -22,7 +22,7 @@ type TimeJumps struct {
 
 const (
 	// leapMillis is the age by which every random idempotency key has normally been deleted. If two consecutive entries
-	// are further apart and such keys remain, the clock has jumped or the shard was down.
+	// are more than leapMillis apart and such keys remain, the clock has jumped or the shard was down.
 	leapMillis = tokenMillis + halfDayMillis
 	// afterLeapMillis is how long the keys from before a leap still deduplicate retries.
 	afterLeapMillis = 60 * 60 * 1000
@@ -58,7 +58,7 @@ func inheritJumps(parents []Record) (j TimeJumps) {
 		if p.Repairing() {
 			j.Cursor = firstCursor
 		}
-		if len(parents) == 1 { // the indexes of two shards cannot be compared
+		if len(parents) == 1 { // a merged shard keeps no index, because the log indexes of two parents cannot be compared
 			j.Index = p.Index
 		}
 	}

@@ -27,17 +27,17 @@ const timerRowVersion = 1
 // maxTimerKeyBytes limits the key of a timer's row. It fits two names and an ID of 64 bytes each, plus their framing.
 const maxTimerKeyBytes = 256
 
-// A Timer schedules an action on a row. It is stored in that row's slot, where timers are sorted by due time:
+// A Timer schedules an action on a row. The timer is stored in that row's slot, where timers are sorted by due time:
 //
 //	| slot (2 bytes) | table (1 byte) | due (8 bytes) | kind (1 byte) | key of the row without its slot |
 //
 // Timers are rows because Apply may not read a clock. The leader finds the timers that are due, and proposes a [Sweep]
 // that names them.
 //
-// Timers for retention and for idempotency keys are called cleanups, and all others are called deadlines. The leader
-// queues the two separately, and [Sweep.Budget] bounds the work for cleanups, so no deadline waits behind a backlog of
-// cleanups. A sweep that has only cleanups is proposed as a background command. The exceptions are sweeps that work off
-// a backlog or continue a multistep deletion.
+// Timers for retention and for idempotency keys are called cleanups, and all other timers are called deadlines. The
+// leader keeps cleanups and deadlines in separate queues, and [Sweep.Budget] bounds the work for cleanups. So no
+// deadline waits behind a backlog of cleanups. A sweep that has only cleanups is proposed as a background command,
+// unless the sweep works off a backlog or continues a multistep deletion.
 type Timer struct {
 	Due  int64 // milliseconds
 	Kind TimerKind
@@ -120,11 +120,12 @@ func Pass(slot wire.Slot) Command {
 // Result.Count is the number of timers that ran.
 type Sweep struct {
 	Timers []Timer
-	// Trusted is a time in milliseconds that has certainly passed. Data is deleted by age only up to this time, even if
-	// the entry's timestamp is later. If it is 0, only the entry's timestamp is used. It needs format level 16.
+	// Trusted is a time in milliseconds that has certainly passed. When the sweep deletes data by age, it treats this
+	// time as the present if the entry's timestamp is later. If Trusted is 0, only the entry's timestamp is used. This
+	// field needs format level 16.
 	Trusted int64 `json:",omitempty"`
 	// Budget limits the work for cleanup timers: see [Txn.Spend]. Timers beyond the budget stay due, and Result.More
-	// reports that it was used up. It needs format level 20. 0 means no limit.
+	// reports that the budget was used up. 0 means no limit. This field needs format level 20.
 	Budget time.Duration `json:",omitempty"`
 }
 
@@ -165,7 +166,8 @@ func (c *Sweep) Decode(in *bin.Reader) {
 const CleanupWork = 50 * time.Microsecond
 
 // Spend charges work to the sweep's budget, and reports whether any budget remains. Work is CPU time, estimated from
-// rows and bytes. All replicas must compute the same estimate, so it may change only with a new format level.
+// rows and bytes. All replicas must compute the same estimate, so changing how work is estimated needs a new format
+// level.
 func (t *Txn) Spend(work time.Duration) bool {
 	t.sweep.spent += work
 	return t.sweep.budget == 0 || t.sweep.spent < t.sweep.budget

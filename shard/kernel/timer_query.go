@@ -2,9 +2,9 @@ package kernel
 
 import "github.com/quorate/quorate/wire"
 
-// DueTimers returns at most limit timers that are due, for a [Sweep]. Deadlines, which are timers that a user waits
-// for, come first. Cleanups, such as retention, come after them. Within a slot, the oldest timer of each sort comes
-// first.
+// DueTimers returns at most limit timers that are due, for a [Sweep]. Timers are in two queues. Deadlines, which are
+// timers that a user waits for, come first in the result. Cleanups, such as retention timers, come after them. The
+// timers of one queue and one slot are ordered oldest first.
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 	return c.DueTimersExcept(now, limit, nil)
 }
@@ -28,9 +28,10 @@ func (c *Core) DueDeadlines(now int64, limit int, shouldHold func(Timer) bool) (
 	return c.dueIn(pendingDeadlines, now, limit, shouldHold)
 }
 
-// DueCleanups returns at most limit cleanups that are due, and reports whether there may be more. These are the timers
-// of the kinds in [Options.Cleanups], and those that expire idempotency keys. The cost of a call does not grow with the
-// backlog. In a large shard, timers that were set before Open appear gradually, as [Core.LoadKeys] finds them.
+// DueCleanups returns at most limit cleanups that are due, and reports whether there might be more. Cleanups are the
+// timers of the kinds in [Options.Cleanups], and the timers that expire idempotency keys. The cost of a call does not
+// grow with the backlog. In a large shard, timers that were set before Open appear gradually, as [Core.LoadKeys] finds
+// them.
 func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err error) {
 	if err := c.settleTimers(pendingCleanups, now); err != nil {
 		return nil, false, err
@@ -43,7 +44,7 @@ func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err er
 // dueIn returns the due timers of one queue, which is pendingDeadlines or pendingCleanups.
 func (c *Core) dueIn(queue int, now int64, limit int, shouldHold func(Timer) bool) ([]Timer, error) {
 	wanted := func(key []byte) bool {
-		if w, err := decodeTimerKey(key); err != nil || shouldHold == nil || !shouldHold(w) { // the caller reports the error
+		if w, err := decodeTimerKey(key); err != nil || shouldHold == nil || !shouldHold(w) { // a key that fails to decode is wanted, so that the caller reports the error
 			return true
 		}
 		c.pending.hold(key)
@@ -55,9 +56,9 @@ func (c *Core) dueIn(queue int, now int64, limit int, shouldHold func(Timer) boo
 	return c.timersOf(c.pending.search(queue, now, limit, wanted), now, limit, wanted)
 }
 
-// settleTimers commits the buffered rows to the store, but only if they may set or delete a due timer. Most new timers
-// are not due soon: for example, each new client sets one for the next day. A commit for each of those would make
-// batches small.
+// settleTimers commits the buffered rows to the store, but only if those rows might set or delete a due timer. Most new
+// timers are not due soon: for example, each new client sets a timer for the next day. A commit for each such timer
+// would make the store's write batches small.
 func (c *Core) settleTimers(queue int, now int64) error {
 	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(queue, now) {
 		return c.Settle()
@@ -114,15 +115,15 @@ type timerScan struct {
 	due []Timer
 }
 
-// maxPassedTimers limits how many timers a scan skips in one slot because they belong to the other queue and are not
-// due yet. Both queues share one table.
+// Both queues share one table, so a scan for one queue also finds the other queue's timers. maxPassedTimers limits how
+// many of the other queue's timers a scan skips in one slot. Only timers that are not due yet count toward the limit.
 const maxPassedTimers = 64
 
-// slot scans a slot. It returns a lower bound of the due times of the queue's timers in that slot. If there are none,
-// it returns the constant never.
+// slot scans a slot. It returns a lower bound of the due times of the queue's timers in that slot. If the slot has no
+// such timers, the result is the constant [never].
 func (s *timerScan) slot(v *View, slot wire.Slot) (first int64) {
 	first = never
-	passed, prefix := 0, AppendTable(nil, slot, tableTimer)
+	skipped, prefix := 0, AppendTable(nil, slot, tableTimer)
 	v.Scan(prefix, PrefixEnd(prefix), func(key, _ []byte) bool {
 		w, err := decodeTimerKey(key)
 		if err != nil {
@@ -133,7 +134,7 @@ func (s *timerScan) slot(v *View, slot wire.Slot) (first int64) {
 		if w.Due <= s.now && (queue != s.queue || !s.wanted(key)) {
 			return true
 		}
-		if passed++; queue != s.queue && passed < maxPassedTimers {
+		if skipped++; queue != s.queue && skipped < maxPassedTimers {
 			return true
 		}
 		first = min(first, w.Due)

@@ -65,12 +65,12 @@ func (t *Txn) flushDirty() {
 	t.dirty = t.dirty[:0]
 }
 
-// AtLevel reports whether the entry was written after every node reached a format level, which must be 11 or more.
-// Every change to the behavior of an existing command must be guarded by it, so that replicas of an older release, and
-// replays of an older log, produce the same rows.
+// AtLevel reports whether the entry was written after every node had reached the given format level. The given level
+// must be 11 or more. Every change to the behavior of an existing command must be guarded by AtLevel, so that replicas
+// of an older release, and replays of an older log, produce the same rows.
 //
-// A new leader may learn the cluster's level late. So an entry without a level can come after entries that have one,
-// and it can contain a command that the new level introduced.
+// A new leader might learn the cluster's level late. So an entry without a level can come after entries that have a
+// level. Such an entry can even contain a command that the cluster's level introduced.
 func (t *Txn) AtLevel(level uint32) bool { return t.level >= level }
 
 // Now implements [Reader].

@@ -19,8 +19,8 @@ type Reader interface {
 	// until the batch is committed, so decoded values must not alias it.
 	Get(key []byte) []byte
 	// Scan calls f for the rows in [lo, hi) in order, until f returns false. Key and value are valid only during the
-	// call. f must not write. Whether the scan saw such a write would depend on when the buffered rows were last
-	// committed, which differs between replicas.
+	// call. f must not write rows. If it did, the scan might or might not see the write, depending on when the buffered
+	// rows were last committed. That time differs between replicas, so they would diverge.
 	Scan(lo, hi []byte, f func(key, value []byte) bool)
 	// ScanBack is like Scan, in descending order.
 	ScanBack(lo, hi []byte, f func(key, value []byte) bool)
@@ -65,9 +65,9 @@ func (s *Source) RowCounts() (read, written uint64) { return s.rowsRead.Load(), 
 // End returns the first key after the shard's key range.
 func (s *Source) End() []byte { return s.end }
 
-// View is a consistent read of the rows as they were when it was opened. It uses one Pebble iterator rather than a
-// Pebble snapshot. The reason is Pebble's excise operation, which replaces a key range: it removes data from open
-// snapshots, but an iterator pins its files.
+// View is a consistent read of the rows as they were when the View was opened. It uses one Pebble iterator rather than
+// a Pebble snapshot. The reason is Pebble's excise operation, which replaces a key range. An excise removes data even
+// from open snapshots. An iterator is not affected, because it pins the files that it reads.
 type View struct {
 	source *Source
 	it     iterator
@@ -107,16 +107,17 @@ func (s *Source) View() (*View, error) {
 	return nil, err
 }
 
-// A stale view is reopened up to maxViewAttempts times, viewRetryDelay apart. The committing goroutine needs only a few
-// instructions to make its batch visible, once it is scheduled.
+// A stale view is reopened up to maxViewAttempts times, viewRetryDelay apart. That is ample: once the committing
+// goroutine is scheduled, it needs only a few instructions to make its batch visible.
 const (
 	maxViewAttempts = 1000
 	viewRetryDelay  = time.Millisecond
 )
 
 // open creates a view and reads the shard's [Record]. Every level of the store has a version of the Record. An iterator
-// would read them all, whereas a point read stops at the first. So open uses a point read, and accepts its result if
-// the Record is the same before and after the iterator was created.
+// would read all those versions, whereas a point read stops at the newest. A point read might see a later commit than
+// the iterator, though. So open uses a point read, and accepts the result only if the Record is the same before and
+// after the iterator was created.
 func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
 	it, err := dbOf(s.store).NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
@@ -142,9 +143,10 @@ func (s *Source) open() (*View, error) {
 	return v, nil
 }
 
-// rows returns the iterator, ready to seek. Until the first call, the iterator is set to Pebble's range keys only, and
-// the store has no range keys. Such an iterator pins the same data as a normal one. It saves about 1 KiB for each level
-// of the store, if the view is served entirely from memory.
+// rows returns the iterator, ready to seek. Until the first call of rows, the iterator is set to read only Pebble's
+// range keys, of which the store has none. Such an iterator pins the same data as a normal one, but needs about 1 KiB
+// less for each level of the store. A view that is served entirely from memory never calls rows, and so keeps that
+// saving.
 func (v *View) rows() iterator {
 	if v.pace != nil {
 		v.Fail(v.pace())
@@ -244,8 +246,9 @@ func (v *View) cache(key, value []byte) {
 }
 
 // getNewest reads a [TableHint.Recent] row with a point read. The iterator would search every level of the store, even
-// for a row that is in the memtable. getNewest returns false if the store has advanced past the view's commit. It also
-// returns false for a sealed shard, because its children write its rows under their own records.
+// for a row that is in the memtable. getNewest returns false if the store has advanced past the view's commit, which it
+// detects from the shard's [Record]. It also returns false for a shard that is sealed for a split or merge. The child
+// shards change the sealed shard's rows, but record those changes in their own Records.
 func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 	s := v.source
 	if !v.memory.hints[KeyTable(key)].Recent || v.record.Sealed > 0 || !s.shared.Load().describes(&v.record) {
@@ -259,7 +262,7 @@ func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 		v.Fail(fmt.Errorf("read a row: %w", err))
 		return nil, true
 	}
-	after, err := s.storedRecord() // read it again, because a commit or a snapshot install changes the store before s.shared
+	after, err := s.storedRecord() // read the Record again, because a commit or a snapshot install changes the store before it updates s.shared
 	return value, err == nil && v.memory.describes(&after)
 }
 

@@ -44,7 +44,8 @@ func Inherit(child wire.SlotRange, parents []Parent, put func(key, value []byte)
 	}
 	for _, key := range slices.Sorted(maps.Keys(cursors)) {
 		p := cursors[key]
-		// A parent may have had no cursor for this sink. Extend the first and last parts to cover that parent's slots.
+		// In a merge, one parent might have had no cursor for this sink. Extend the first and last elements of Parts to
+		// cover that parent's slots.
 		p.Parts[0].Slots.First, p.Parts[len(p.Parts)-1].Slots.Last = child.First, child.Last
 		put([]byte(key), p.encode())
 	}
@@ -57,7 +58,7 @@ func (p *Place) mergeParent(parent *Place, slots, child wire.SlotRange) *Place {
 		p = &Place{Upto: parent.Upto, Time: parent.Time}
 	}
 	p.Upto, p.Time = min(p.Upto, parent.Upto), min(p.Time, parent.Time)
-	p.Moves = max(p.Moves, parent.Moves+1) // so that moves still in flight for a parent are refused
+	p.Moves = max(p.Moves, parent.Moves+1) // so that a [Move] command that is still in flight for a parent is refused
 	p.Types |= parent.Types
 	p.Edge = append(p.Edge, parent.Edge[:min(len(parent.Edge), MaxEdge-len(p.Edge))]...)
 	for _, part := range parent.Told(slots) {

@@ -38,7 +38,7 @@ type Move struct {
 	Edge    []Reached             // the new [Place.Edge], if Upto advances
 	Late    []Late                // conversations to add to the retry queue, or to update there
 	Told    []wire.ConversationID // conversations to remove from the retry queue
-	Letters []Letter              // new dead letters, and those whose redelivery failed
+	Letters []Letter              // new dead letters, and existing dead letters whose redelivery failed
 	Arrived []LetterID            // dead letters that were redelivered
 
 	End bool // deletes the sink's state; repeat the command until Result.More is false

@@ -16,9 +16,9 @@ func PeopleTypes(t *kernel.Txn, app wire.AppID) peopleevent.Set {
 // PeopleDelivered returns which user events are no longer needed for delivery to the app. Each slot has its own log of
 // these events. An event is no longer needed if both conditions hold:
 //
-//   - Its offset in that log is in one of the returned ranges. A range excludes its first offset and includes its
-//     second.
-//   - The Raft entry that recorded it is at or before the returned index.
+//   - The event's offset in that log is in one of the returned ranges. Each range is a pair of offsets, and excludes
+//     its start but includes its end.
+//   - The Raft entry that recorded the event is at or before the returned index.
 //
 // If the app has no sink (delivery destination) for user events, no event is needed.
 func PeopleDelivered(t *kernel.Txn, app wire.AppID, slot wire.Slot) (ranges [][2]wire.Offset, index uint64) {

@@ -11,7 +11,7 @@ import (
 )
 
 // The tables of event delivery. A sink is a destination for events, such as a webhook. Package kernel describes how
-// keys begin. Each comment shows the rest of the key, and then the value. "app, n" means an app ID of n bytes.
+// keys begin. Each comment below shows the rest of the key, and then the value. "app, n" means an app ID of n bytes.
 const (
 	tableCursor     byte = 0x50 // | n (1 byte) | app, n | sink | the cursor
 	tableRetry      byte = 0x51 // | n (1 byte) | app, n | m (1 byte) | sink, m | conversation | a retry queue entry
@@ -27,7 +27,8 @@ type Place struct {
 	Letters uint32 // number of dead letters
 
 	// Edge lists the delivered offsets of up to MaxEdge conversations that have events in the same millisecond as the
-	// field Time. It is needed because that millisecond may also contain undelivered events.
+	// field Time. Time alone does not say which events were delivered, because that millisecond might also contain
+	// undelivered events.
 	Edge []Reached
 	// Parts is set after a split or merge, until the cursor next advances. It holds a separate Time for the slots of
 	// each parent shard.
@@ -58,8 +59,8 @@ type Reached struct {
 	Offset       wire.Offset
 }
 
-// Late is a retry queue entry: a conversation that lags behind the cursor. The field After is its last delivered
-// offset.
+// Late is a retry queue entry: a conversation that lags behind the cursor. The field After is the conversation's last
+// delivered offset.
 type Late struct {
 	Conversation wire.ConversationID
 	After        wire.Offset

@@ -8,19 +8,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// An operator can accept the loss of acknowledged Raft entries, so that a shard continues without them. The logs of its
-// conversations and users then lose their newest entries. A client may already have read those entries, and reconnects
-// with a cursor past them. If new entries reused the same offsets, that client would silently miss them. So every log
-// of the shard skips more offsets than can have been lost. A client whose cursor is inside this gap must start over. A
-// client whose cursor is before the gap reads on as usual.
+// An operator can accept the loss of acknowledged Raft entries, so that a shard continues without them. Each
+// conversation and each user of the shard has a log of its own, and these logs then lose their newest entries. A client
+// might already have read the lost entries, and then reconnects with a cursor past them. If new entries reused the same
+// offsets, that client would silently miss the new entries. So every such log skips more offsets than it can have lost.
+// A client whose cursor is inside this gap must start over. A client whose cursor is before the gap reads on as usual.
 //
-// A session of LeanCloud's protocol (LeanMessage) has no way to start over, so it continues after the gap. The gap is
-// recorded in the log's head, the row that holds its last offset. So snapshots and moves to other shards keep the gap.
-// Storing an epoch with every offset would also work, but old clients and apps that have stored an offset would have no
-// epoch.
+// A session of LeanCloud's protocol (LeanMessage) has no way to start over, so it continues after the gap.
+//
+// The gap is recorded in the log's head, which is the row that holds the log's last offset. Snapshots and moves to
+// other shards copy that row, so they keep the gap. An alternative would be to pair every offset with an epoch number.
+// But old clients, and apps that have already stored an offset, would have no epoch.
 
-// lostOffsets is how many offsets a log skips after an accepted loss. It is more than a log can grow while a replica is
-// offline.
+// lostOffsets is how many offsets a log skips after an accepted loss. No log can gain this many entries while a replica
+// is offline.
 const lostOffsets = 1 << 32
 
 // SkipOffsets makes every log in a range of slots skip some offsets, which are then never assigned. It also applies to
@@ -71,7 +72,7 @@ func (c *SkipOffsets) apply(t *txn, _ *kernel.Header) kernel.Result {
 	case !t.Owns(c.Slots.Last):
 		return kernel.Refuse(kernel.Moved, "a slot is another shard's")
 	}
-	filled := t.Filled(c.Slots) // most slots are empty, and scanning each one is slow
+	filled := t.Filled(c.Slots) // only these slots are scanned, because most slots are empty and a scan of every slot is slow
 	for slot := int(c.Slots.First); slot <= int(c.Slots.Last); slot++ {
 		if len(filled) > 0 && filled[0] == wire.Slot(slot) {
 			filled = filled[1:]
@@ -89,11 +90,11 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 	for _, row := range t.rowsInSlot(slot, tableHead) {
 		if c := t.conversations.Get(row.key); c != nil {
 			c.head.skip(by)
-			c.Write(t.Txn) // immediately, like uncached heads: the hash chain depends on the order of writes
+			c.Write(t.Txn) // write it now, as for an uncached head, because the hash chain depends on the order of writes
 			t.markAfterLoss(row.key, &c.head)
 			continue
 		}
-		h, err := decodeHead(row.value) // bypasses the cache, because a slot can have very many heads
+		h, err := decodeHead(row.value) // not added to the cache, because one slot can hold a very large number of conversations
 		if err != nil {
 			t.Fail(err)
 			return
@@ -166,8 +167,8 @@ func (g *gaps) skip(last *wire.Offset, length wire.Offset) {
 	*last += length
 }
 
-// skipLost returns the end of the gap that contains the cursor. A cursor inside a gap means that its reader has seen
-// lost entries. Any other cursor is returned unchanged.
+// skipLost returns the end of the gap that contains the cursor. A cursor is inside a gap if its reader has seen entries
+// that were later lost. A cursor that is in no gap is returned unchanged.
 func (g gaps) skipLost(cursor wire.Offset) wire.Offset {
 	for _, s := range g {
 		if s.after < cursor && cursor < s.upto {

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteApp deletes all rows that one app has in some slots. The command's header names the app. Each slot is emptied
-// by a single command, because its rows refer to each other: a timer must never find half a conversation.
+// DeleteApp deletes all rows that one app has in some slots. The command's header names the app. All of the app's rows
+// in a slot are deleted by a single command, because those rows refer to each other. For example, a timer must never
+// find a partly deleted conversation.
 type DeleteApp struct {
 	Slots []wire.Slot
 	// UnlessData refuses the command with [kernel.Forbidden] if [IsData] is true for any of the rows.
@@ -52,7 +53,7 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Forbidden, "the app has data")
 		}
 	}
-	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // the sink for people events must store its event types again, because it survives a restore
+	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // the sink for people events survives a restore, so it must store its event types again
 		t.report.Outlets = append(t.report.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
 	}
 	t.DropCaches()
@@ -88,8 +89,8 @@ func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
 	return found
 }
 
-// reportDeleted reports the conversations or documents that are about to be deleted from a table to the
-// [Options.Applied] hook, so that the node's indexes drop them.
+// reportDeleted reports to the [Options.Applied] hook which conversations or documents are about to be deleted from a
+// table, so that the node's indexes drop them.
 func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
 	if t.report == nil {
 		return
@@ -109,8 +110,9 @@ func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
 }
 
 // IsData reports whether a row holds real data of an app, and not just bookkeeping of sign-ins or event delivery.
-// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such bookkeeping counts as empty.
-// [DeleteApp] depends on the result, so changing it needs a new format level.
+// Clients reconnect to a rebuilt cluster before its data is restored, and their sign-ins write such bookkeeping. So an
+// app that has only bookkeeping counts as empty. [DeleteApp] depends on the result of IsData, so changing that result
+// for any row needs a new format level.
 func IsData(key, value []byte) bool {
 	o, _ := OwnerOf(key)
 	if o.Timer || o.Pass() == 0 {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// sentMessage holds a new message and the log entry that reports it to the [Options.Applied] hook, so that both share
-// one allocation.
+// sentMessage holds a new message together with its log entry, so that both share one allocation. The entry reports the
+// message to the [Options.Applied] hook.
 type sentMessage struct {
 	message Message
 	entry   Entry
@@ -31,7 +31,7 @@ type report struct {
 	more        []MessageMore
 	listEntries []listEntry // chat list changes that Appended points to
 
-	deliver kernel.DeliverOutbox // a decode buffer; pooled with the report, so that an idle replica frees it
+	deliver kernel.DeliverOutbox // a decode buffer; it is pooled with the report, so that it is freed when the replica is idle
 }
 
 // listEntry is an entry of a chat list's change feed, together with the [ListChange] that the entry points to.
@@ -76,8 +76,8 @@ func (r *report) release(pool *sync.Pool) {
 	pool.Put(r)
 }
 
-// newMessage returns an empty message to send. With a hook, the message is valid until the report is released. Without
-// one, it is valid only until the next call.
+// newMessage returns an empty message to send. If there is an [Options.Applied] hook, the message is valid until the
+// report is released. Otherwise the message is valid only until the next call of newMessage.
 func (t *txn) newMessage() *Message {
 	switch {
 	case t.report != nil:
@@ -100,10 +100,13 @@ func (t *txn) newMessageMore() *MessageMore {
 	return &t.report.more[len(t.report.more)-1]
 }
 
-// Applied lists the changes of one Raft entry that the rest of the node acts on, for example by delivering them to
-// clients or by running timers. The [Options.Applied] hook must not modify it or anything that it points to. These
-// parts are valid only until the hook returns: the slices Appended and Dirty, entries of the kind [EntryMessage], and
-// entries with a [ListChange].
+// Applied lists the changes of one Raft entry that the rest of the node acts on. For example, the node delivers changes
+// to clients and runs timers. The [Options.Applied] hook must not modify the value, or anything that the value points
+// to. The following parts are valid only until the hook returns:
+//
+//   - the slices Appended and Dirty;
+//   - log entries of the kind [EntryMessage];
+//   - log entries that have a [ListChange].
 type Applied struct {
 	Index    uint64
 	Stamp    int64

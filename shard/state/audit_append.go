@@ -14,16 +14,18 @@ const (
 	auditRetentionMillis = 400 * 24 * 60 * 60 * 1000
 	maxAuditEntries      = 200_000 // per [AuditClass]
 	maxAuditEntryBytes   = 2048
-	auditTrimBatch       = 1000 // most entries of one class that a command deletes; no command adds more than this
+	auditTrimBatch       = 1000 // the most entries of one class that a command deletes; no command adds more entries than this
 )
 
-// AppendAudit adds entries to the audit log, and drops those past its retention. If an entry already exists, the
-// command only raises its counters, so it is idempotent. An entry without an action only updates an existing one.
+// AppendAudit adds entries to the audit log, and drops the entries that are past the log's retention. If an entry
+// already exists, the command only raises that entry's counters to the given values, so the command is idempotent. An
+// entry whose Action is empty is never added: it only updates an existing entry.
 type AppendAudit struct {
 	Entries  []AuditEntry
 	FromEdge bool // selects the command kind that edge nodes may propose
-	// Trusted is a time in milliseconds that has certainly passed. Entries expire by this time if it is earlier than
-	// the Raft entry's, so that a wrong clock cannot delete them. It needs format level 16.
+	// Trusted is a time in milliseconds that has certainly passed. The age of audit entries is measured at the earlier
+	// of Trusted and the Raft entry's timestamp, so that a wrong clock cannot delete audit entries early. This field
+	// needs format level 16.
 	Trusted int64 `json:",omitempty"`
 }
 

@@ -13,8 +13,8 @@ import (
 // AuditSlot is the slot that holds the cluster's audit log.
 const AuditSlot wire.Slot = 0
 
-// AuditClass is a category of audit log entries. Each category has its own size limit, so that a flood of one kind of
-// request cannot push out the entries of another.
+// AuditClass is a category of audit log entries. Each class has its own size limit, so that a flood of requests in one
+// class cannot push out the entries of another class.
 type AuditClass uint8
 
 // The classes, by who made the request. Their numbers are stored. Edge nodes may write only AuditCommandLine and the
@@ -41,8 +41,8 @@ func (id AuditID) Compare(other AuditID) int {
 	return cmp.Or(cmp.Compare(id.Time, other.Time), cmp.Compare(id.Serial, other.Serial))
 }
 
-// AuditRequest identifies the caller and the operation. Once it is stored, it changes only if a user that it names is
-// erased.
+// AuditRequest identifies the caller and the operation. A stored AuditRequest changes only if it names a user who is
+// later erased.
 type AuditRequest struct {
 	Actor, ActorKind, KeyID string
 	App                     wire.AppID
@@ -112,8 +112,9 @@ func decodeAuditEntry(r kernel.Reader, value []byte) AuditEntry {
 
 // auditHeadKey returns the key of the row that counts a class's entries. It is also the prefix of those entries' keys.
 //
-// In other tables, the byte after the table byte is the length of an app's id. Here that byte is 0xff, a length that
-// exceeds the rest of the key. So [OwnerOf] assigns these rows to no app.
+// In other tables, the key's byte after the table byte is the length of an app's id. Here that byte is 0xff, which is
+// more than the length of the rest of the key. So [OwnerOf] fails to read an app's id, and assigns these rows to no
+// app.
 func auditHeadKey(class AuditClass) []byte {
 	return append(kernel.AppendTable(nil, AuditSlot, tableAudit), 0xff, byte(class))
 }
