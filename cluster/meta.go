@@ -264,8 +264,8 @@ func (m *Meta) Resign() error {
 	return nil
 }
 
-// HandOver transfers leadership to a voter. The parameter applied is the last index that this voter has applied. Unlike
-// [Meta.Resign], HandOver is safe on a node that keeps running. It fails if another HandOver is in progress.
+// HandOver transfers leadership to a voter. The parameter `applied` is the last index that this voter has applied.
+// Unlike [Meta.Resign], HandOver is safe on a node that keeps running. It fails if another HandOver is in progress.
 //
 // Raft can hang in a transfer if the voter lacks entries that were in the leader's log when the previous transfer
 // attempt ended. Raft then refuses all commands. HandOver therefore rejects such a voter.

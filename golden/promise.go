@@ -10,7 +10,7 @@ import (
 )
 
 // Promise checks backward compatibility. The file testdata/NAME.promised lists, one per line, the items that earlier
-// releases offered to programs, scripts and configurations. The parameter current lists the items that this version
+// releases offered to programs, scripts and configurations. The parameter `current` lists the items that this version
 // offers, and must include every line of the file. New items are allowed. The flag -rewrite adds them to the file: use
 // it for each release. Lines are never removed.
 func Promise(t testing.TB, name string, current []string) {

@@ -8,7 +8,7 @@ import (
 // Ledger returns the node's inventory of the replicas in these stores, or nil if none was written yet.
 func (s *Stores) Ledger() ([]byte, error) { return s.get([]byte{ledgerTag}) }
 
-// SetLedger replaces the inventory. The parameter ended lists shards that this node no longer hosts, whose replicas
+// SetLedger replaces the inventory. The parameter `ended` lists shards that this node no longer hosts, whose replicas
 // must already be closed. The same synced write deletes their Raft logs, terms and votes.
 func (s *Stores) SetLedger(ledger []byte, ended ...uint32) error {
 	b := s.log.NewBatch()

@@ -176,7 +176,7 @@ func catchFatal(work func() error) (err error) {
 // stall measures the duration of a store's write stall, in ticks of the timer in Stores.run.
 type stall struct {
 	transitions atomic.Uint64 // counts the beginnings and ends of stalls, so it is odd during a stall
-	seen        uint64        // the value of transitions at the last tick; only Stores.run uses the fields seen and ticks
+	seen        uint64        // the value of transitions at the last tick; only Stores.run uses the fields `seen` and `ticks`
 	ticks       int
 }
 

@@ -13,7 +13,7 @@ const minReclaimBytes = 16 << 20
 
 // Reclaim compacts the log store to free the disk space of deleted entries. Without Reclaim, the tables with those
 // entries remain until enough new tables trigger a compaction. That never happens while a full disk rejects writes. The
-// parameter room is the available disk space in bytes. The compaction rewrites the live entries, so Reclaim does
+// parameter `room` is the available disk space in bytes. The compaction rewrites the live entries, so Reclaim does
 // nothing if the live entries need more space than is available. Reclaim must return before Close is called.
 func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	live, deleted, err := s.LogUsage(nil)

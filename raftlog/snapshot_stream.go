@@ -23,8 +23,8 @@ import (
 //	| length u32 | sum u64 | kind | length - 1 bytes |
 //	+------------+---------+------+------------------+
 //
-// The field length is the size of kind and the bytes after it, and sum is the xxHash of the same bytes. The stream has
-// one head (header) frame, then blocks of rows in key order, then one end frame. Fixed-size numbers are big-endian.
+// The field `length` is the size of kind and the bytes after it, and sum is the xxHash of the same bytes. The stream
+// has one head (header) frame, then blocks of rows in key order, then one end frame. Fixed-size numbers are big-endian.
 // Below, n marks a uvarint, and (n, bytes) is a byte string with its length in front.
 //
 //	'H'  version, index n, term n, start and end of the range (n, bytes each)

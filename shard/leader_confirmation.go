@@ -38,7 +38,7 @@ func observeTransport(t raft.Transport, preVote raft.WithPreVote) *observedTrans
 	return &observedTransport{Transport: t, WithPreVote: preVote}
 }
 
-// pause makes the transport stop waiting for responses if the parameter on is true, and resume waiting otherwise. It
+// pause makes the transport stop waiting for responses if the parameter `on` is true, and resume waiting otherwise. It
 // does nothing if the transport does not support pausing. The transport is paused while Raft shuts down.
 func (t *observedTransport) pause(on bool) {
 	p, ok := t.Transport.(pauser)

@@ -118,7 +118,7 @@ func PoolOf(certs ...*x509.Certificate) *x509.CertPool {
 }
 
 // IssueNode issues the certificate that a node presents to other nodes. It always includes RoleNode in the roles. The
-// parameter life is the certificate's lifetime; 0 means 90 days.
+// parameter `life` is the certificate's lifetime; 0 means 90 days.
 func (ca *CA) IssueNode(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
 	if !slices.Contains(roles, RoleNode) {
 		roles = append([]string{RoleNode}, roles...)

@@ -99,7 +99,7 @@ func (f *frameReader) parse() (need int, frame []byte, err error) {
 	return 0, unread[n:whole:whole], nil
 }
 
-// fill reads from the source once. The parameter need is the number of unread bytes that the buffer must eventually
+// fill reads from the source once. The parameter `need` is the number of unread bytes that the buffer must eventually
 // hold. The buffer grows only with the bytes received, never with the announced length, and at most doubles at a time.
 func (f *frameReader) fill(need int) error {
 	if f.r == f.w {

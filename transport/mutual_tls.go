@@ -31,7 +31,7 @@ type Credentials struct {
 	}
 }
 
-// NewCredentials returns the credentials of the node whose certificate is in pair. The parameter allow is an optional
+// NewCredentials returns the credentials of the node whose certificate is in pair. The parameter `allow` is an optional
 // function that is called for each peer certificate that has passed all other checks. That function can reject the
 // certificate, for example because it is on a deny list. The function must not block.
 func NewCredentials(pool *x509.CertPool, pair *KeyPair, wall clock.Wall, allow func(*x509.Certificate, Identity) error) (*Credentials, error) {

@@ -26,7 +26,7 @@ type acmeFlags struct {
 	Challenge string `name:"acme-challenge" enum:",tls-alpn-01,http-01" default:"" help:"How the CA validates a name: tls-alpn-01 on port 443, which is the default, or http-01 on port 80."`
 }
 
-// account returns the cluster's current ACME account (the parameter old), with the flags applied. If that changes the
+// account returns the cluster's current ACME account (the parameter `old`), with the flags applied. If that changes the
 // CA, the operator must agree to the new CA's terms of service.
 func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (node.ACMEAccount, error) {
 	a := node.ACMEAccount{Directory: cmp.Or(f.Directory, old.Directory, letsEncrypt), Email: cmp.Or(f.Email, old.Email), Challenge: cmp.Or(f.Challenge, old.Challenge)}

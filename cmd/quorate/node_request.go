@@ -153,7 +153,7 @@ type notStartedError struct{ error }
 
 func (e *notStartedError) Unwrap() error { return e.error }
 
-// call sends a request to one node. It divides the time that ctx has left by the parameter shares, and waits for only
+// call sends a request to one node. It divides the time that ctx has left by the parameter `shares`, and waits for only
 // one such share. The remaining time is left for trying other nodes.
 func (p profile) call(ctx context.Context, hc *http.Client, base string, q nodeRequest, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {

@@ -10,7 +10,7 @@ import (
 // updateSavedServers replaces the node URLs in the saved profile (the file with the default servers), if the profile's
 // field Follows is set.
 //
-// The parameter via is the URL of the server that returned the list of nodes. If that URL is not one of the nodes, it
+// The parameter `via` is the URL of the server that returned the list of nodes. If that URL is not one of the nodes, it
 // belongs to a proxy or a tunnel. The profile is then left unchanged, because the nodes' own addresses may be
 // unreachable from this machine.
 func (c connection) updateSavedServers(nodes []string, via string) {
@@ -27,7 +27,7 @@ func (c connection) updateSavedServers(nodes []string, via string) {
 	}
 }
 
-// nodeURLs returns the URLs of the nodes in s. The parameter via is the URL of the server that returned s. URLs with
+// nodeURLs returns the URLs of the nodes in s. The parameter `via` is the URL of the server that returned s. URLs with
 // weaker transport security than via are omitted, because commands will send the master key to every URL in the result.
 func nodeURLs(s *node.Status, via string) (urls []string) {
 	for i := range s.Nodes {

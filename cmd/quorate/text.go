@@ -28,7 +28,7 @@ func isUnsafe(r rune) bool {
 }
 
 // safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, except for the
-// characters in the parameter allowed.
+// characters in the parameter `allowed`.
 func safe(text, allowed string) string {
 	return strings.Map(func(r rune) rune {
 		if isUnsafe(r) && !strings.ContainsRune(allowed, r) {

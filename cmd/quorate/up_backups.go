@@ -46,7 +46,8 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), err
 }
 
-// newSchedule applies the flags to the restored schedule, or to the default schedule if the parameter restored is nil.
+// newSchedule applies the flags to the restored schedule, or to the default schedule if the parameter `restored` is
+// nil.
 func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupSchedule {
 	s := *cmp.Or(restored, &node.BackupSchedule{Every: defaultBackupInterval, Keep: defaultBackupCount})
 	if len(s.Nodes) > 0 {

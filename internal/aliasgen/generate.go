@@ -29,7 +29,7 @@ type generator struct {
 	body    bytes.Buffer
 }
 
-// generate returns the source of the alias file for an old package, whose path is in the parameter old. It parses the
+// generate returns the source of the alias file for an old package, whose path is in the parameter `old`. It parses the
 // new packages without type-checking them, so it works even if the module does not compile.
 func generate(root, old string, aliases []alias) ([]byte, error) {
 	g := &generator{aliases: aliases, imports: map[string]bool{}}

@@ -27,7 +27,7 @@ type settingsCache struct {
 	swept    time.Time
 }
 
-// cachedSettings is one parsed version. Goroutines share it, so only the field idle may change.
+// cachedSettings is one parsed version. Goroutines share it, so only the field `idle` may change.
 type cachedSettings struct {
 	texts map[string]string
 	all   Settings

@@ -26,8 +26,8 @@ var ErrRefused = errors.New("refused")
 
 // Filter is a sink that ignores most conversations. Event delivery does not read the logs of ignored conversations.
 type Filter interface {
-	// Sift selects the conversations whose entries the sink wants. The candidates are in ids. The parameter until is an
-	// upper bound on the times of their new entries, in Unix milliseconds. If in doubt, Sift must include a
+	// Sift selects the conversations whose entries the sink wants. The candidates are in ids. The parameter `until` is
+	// an upper bound on the times of their new entries, in Unix milliseconds. If in doubt, Sift must include a
 	// conversation. Sift is allowed to delay its result, so that more entries are delivered in one batch. The sink
 	// might still receive entries of conversations that Sift left out.
 	Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool

@@ -57,8 +57,8 @@ func (a ACL) Intersect(b ACL) ACL {
 // Equal reports whether two ACLs are the same. Both must be results of [Granted] or [ACL.Intersect].
 func (a ACL) Equal(b ACL) bool { return maps.EqualFunc(a, b, maps.Equal) }
 
-// Widens reports whether a change of an ACL grants a new right. The parameters before and after are the old ACL and the
-// new ACL.
+// Widens reports whether a change of an ACL grants a new right. The parameters `before` and `after` are the old ACL and
+// the new ACL.
 func Widens(before, after json.RawMessage) bool {
 	had := Granted(before)
 	for holder, rights := range Granted(after) {

@@ -20,7 +20,7 @@ const (
 // maxCacheBytes. The size matters because the cache holds the SSTables' Bloom filters. If the filters do not fit, every
 // lookup of a missing key reads a file.
 //
-// On a machine that several nodes share, the cache starts at minCacheBytes. The result growth is then the number of
+// On a machine that several nodes share, the cache starts at minCacheBytes. The result `growth` is then the number of
 // bytes by which the cache is allowed to grow as the stored data grows.
 func BlockCacheBytes(memory uint64, sharedMachine bool) (initial, growth int64) {
 	size := int64(min(max(memory/64, minCacheBytes), maxCacheBytes))

@@ -13,7 +13,7 @@ const RecalledBody = `{"_lctype":-127}`
 
 // Item returns the conversation as the JSON object that a LeanCloud client receives. It adds fields for the last
 // message, for the caller's subscription to a system conversation, and for a temporary conversation's remaining
-// lifetime. The parameter now is in milliseconds since 1970.
+// lifetime. The parameter `now` is in milliseconds since 1970.
 func (d *Document) Item(now int64) (map[string]json.RawMessage, error) {
 	var item map[string]json.RawMessage
 	if err := json.Unmarshal(d.Columns, &item); err != nil {

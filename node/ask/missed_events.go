@@ -153,7 +153,7 @@ func (q *Since) addEvents(e executor, in SinceIn, list *EventList) error {
 }
 
 // earlierBlock handles a user who was removed from a conversation by being blocked. It adds the "blocked" event to list
-// if that event is older than q.Since. The parameter left is the offset of the removal in the conversation's log.
+// if that event is older than q.Since. The parameter `left` is the offset of the removal in the conversation's log.
 //
 // A removal is written to the conversation's log first, and to the user's log later. q.Since can fall between those two
 // writes. Without earlierBlock, the user would then receive the removal but not the "blocked" event.

@@ -86,7 +86,7 @@ func (k Keys) tokenKeys() []tokenKey {
 }
 
 // Has reports whether all keys that a session depends on are still valid. The parameter signer is the key that signed
-// the session's access token. The parameter through lists the master keys that signed the session's session tokens.
+// the session's access token. The parameter `through` lists the master keys that signed the session's session tokens.
 //
 // Tokens from older releases do not list their keys, and use the id 0 instead. As signer, 0 stands for the app's
 // original app key. In through, 0 stands for the original master key.

@@ -106,7 +106,7 @@ func (a *Archive) initialize(ctx context.Context) error {
 	return a.location.Put(ctx, keyName, encodeParity(text))
 }
 
-// load reads a file and removes its parity encoding, without decrypting it. The result repaired is true if the parity
+// load reads a file and removes its parity encoding, without decrypting it. The result `repaired` is true if the parity
 // was needed to correct damage.
 func (a *Archive) load(ctx context.Context, name string) (content []byte, repaired bool, _ error) {
 	file, err := a.location.Get(ctx, name)

@@ -20,7 +20,7 @@ import (
 
 // Source is a cluster that can be backed up.
 type Source interface {
-	// Copy returns the cluster's data as a stream of frames (see [FrameCatalog]). The parameter after lists the Raft
+	// Copy returns the cluster's data as a stream of frames (see [FrameCatalog]). The parameter `after` lists the Raft
 	// index that each shard had in the previous backup. The stream includes the Raft log entries since that index, if
 	// the log still has them. Shard 0 stands for the meta group, the Raft group that holds the cluster's metadata.
 	Copy(ctx context.Context, after []Shard) (io.ReadCloser, error)

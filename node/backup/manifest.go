@@ -119,7 +119,7 @@ func (m *Manifest) chunks(yield func(Chunk, string) bool) {
 	}
 }
 
-// checkChunks fails if the backup needs a chunk that is missing. The parameter stored is the set of the names of the
+// checkChunks fails if the backup needs a chunk that is missing. The parameter `stored` is the set of the names of the
 // existing chunks. checkChunks ignores the chunks that hold Raft log entries.
 func (m *Manifest) checkChunks(stored map[string]bool) error {
 	logs := map[Chunk]bool{} // only a point-in-time restore needs these

@@ -37,7 +37,7 @@ func encodeParity(content []byte) []byte {
 }
 
 // rebuild sets the stripe at index to the XOR of all other stripes. The slice plain holds the stripes without their
-// checksums. The parameter size is the length of one stripe in bytes.
+// checksums. The parameter `size` is the length of one stripe in bytes.
 func rebuild(plain []byte, size, index int) {
 	made := plain[index*size:][:size]
 	clear(made)

@@ -12,7 +12,7 @@ import (
 )
 
 // appsAndSettings returns the apps and the cluster's settings as they were at the target time of a point-in-time
-// restore. The parameters base and next are the backups directly before and after that time. Keys that were revoked
+// restore. The parameters `base` and `next` are the backups directly before and after that time. Keys that were revoked
 // after the target time stay revoked, because a leaked key is a common reason for a restore.
 func (m *pointInTime) appsAndSettings(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
 	apps, meta := base.Apps, base.Meta

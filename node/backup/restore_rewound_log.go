@@ -11,7 +11,7 @@ import (
 )
 
 // rewindMark is the position of a [kernel.Rewind] in a shard's Raft log. That command sets the shard's time back after
-// a wrong clock has moved the time into the future. The field index is the command's Raft index, and millis is the
+// a wrong clock has moved the time into the future. The field `index` is the command's Raft index, and millis is the
 // corrected time. The entries up to index were written no later than millis, even if their timestamps are later.
 type rewindMark struct {
 	index  uint64

@@ -102,7 +102,7 @@ func (v *verification) checkOnce(ctx context.Context, name, owner, id string) (d
 	return data, cmp.Or(err, ctx.Err())
 }
 
-// check reads one file, and repairs it if that was requested. The result state is Repairable, Repaired or Lost, or
+// check reads one file, and repairs it if that was requested. The result `state` is Repairable, Repaired or Lost, or
 // empty for an intact file.
 func (v *verification) check(ctx context.Context, name string) (data []byte, state string, _ error) {
 	content, repaired, err := v.load(ctx, name)

@@ -13,9 +13,9 @@ import (
 
 // cursor is the point from which a client resumes a chat list or a message stream.
 //
-// The field position refers to data that is stored with the user. For a chat list, that data is the list's change feed.
-// For a message stream, it is the user's inbox, which lists the new messages of the user's chats. This stored data can
-// lag behind what the client has already received of a chat. The field ahead lists each such chat.
+// The field `position` refers to data that is stored with the user. For a chat list, that data is the list's change
+// feed. For a message stream, it is the user's inbox, which lists the new messages of the user's chats. This stored
+// data can lag behind what the client has already received of a chat. The field `ahead` lists each such chat.
 //
 // Apps store cursors, so later releases must be able to read this format:
 //

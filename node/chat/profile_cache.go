@@ -124,7 +124,7 @@ func (c *profileCache) put(key profileKey, face versionedFace) {
 }
 
 // watch adds a watcher for a user. If the watcher has already read the user's name and avatar, it passes them in the
-// parameter face. Otherwise face is zero. The result reports whether the subscription is already granted.
+// parameter `face`. Otherwise face is zero. The result reports whether the subscription is already granted.
 func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face versionedFace) (granted bool, _ error) {
 	c.mu.Lock()
 	p := c.byUser[key]

@@ -65,7 +65,7 @@ func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 }
 
 // lastReadBy returns the profiles that a user last read. It returns nil if the app's presence setting has changed since
-// that read. The parameter widest is the current value of the setting.
+// that read. The parameter `widest` is the current value of the setting.
 func (r *recentPersons) lastReadBy(reader profileKey, widest state.Audience) map[wire.UserID]*state.Person {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -55,7 +55,7 @@ var (
 )
 
 // newKind returns a query kind with two formats. Below format level 17, a query of this kind is sent in JSON as a
-// [GeneralQuery]. The parameter general converts the request for that format. From level 17 on, the query is sent in
+// [GeneralQuery]. The parameter `general` converts the request for that format. From level 17 on, the query is sent in
 // binary.
 func newKind[Response, Request any](name string, number byte, general func(Request) generalRequest) *query.Kind[Request, Response] {
 	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[generalRequest]().Append(b, general(r)) }}

@@ -24,7 +24,7 @@ func (w *chatWatch) reset(ctx context.Context) error {
 	return w.sendEvent(&pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext()}, l.page[:len(page.GetChats())])
 }
 
-// startFrom replaces the state of the [chatWatch]. The parameter rows is the user's stored list. The parameter read
+// startFrom replaces the state of the [chatWatch]. The parameter rows is the user's stored list. The parameter `read`
 // holds the chats that were read from their conversations after rows was read.
 func (w *chatWatch) startFrom(rows *state.ChatRows, read []*chat) {
 	w.version, w.seen, w.totals, w.labels = rows.Version, rows.Version.Offset, rows.Totals, rows.Labels
@@ -89,7 +89,7 @@ func (w *chatWatch) changedRows(ctx context.Context, encodedList string) (state.
 	return readRows(ctx, w.Client, &state.ChatListQuery{Since: since, Named: slices.Sorted(maps.Keys(w.stale))})
 }
 
-// missing returns the chats that a client at this cursor lacks. The parameter unstored lists the chats whose latest
+// missing returns the chats that a client at this cursor lacks. The parameter `unstored` lists the chats whose latest
 // state is not in the stored list. Their previews must have been read.
 func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 	byID := map[wire.ConversationID]*chat{}

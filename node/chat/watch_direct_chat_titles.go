@@ -160,8 +160,8 @@ func (p *peerWatch) sent(one *chat) error {
 }
 
 // record stores the version of a peer that the client displays. It then follows or polls the peer, according to the
-// peer's rank. The parameter face is the name and avatar that the version was computed from or compared with. The rank
-// of a followed peer is never lowered here.
+// peer's rank. The parameter `face` is the name and avatar that the version was computed from or compared with. The
+// rank of a followed peer is never lowered here.
 func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) error {
 	was, had := p.shown[user]
 	switch {

@@ -55,7 +55,7 @@ type messageStream struct {
 	feed     *subscription
 	epoch    uint64
 	next     uint64 // index of the first inbox entry not covered yet; 0: the stream has not started
-	sentNext uint64 // the value of the field next when the last event was sent; 0: the client awaits its first event
+	sentNext uint64 // the value of the field `next` when the last event was sent; 0: the client awaits its first event
 	ahead    map[chatHash]state.LogRange
 	consumed []state.LogRange // the most recent inbox entries before next
 	missed   bool             // an event was missed, so chats might have messages that the inbox does not list yet
@@ -181,7 +181,7 @@ func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 }
 
 // coveredByInbox returns the offset up to which the consumed inbox entries cover a chat. It starts from the offset in
-// the chat's stored row, and then applies the inbox entries that came after that row was read. The result known is
+// the chat's stored row, and then applies the inbox entries that came after that row was read. The result `known` is
 // false if the offset cannot be determined, for example because the row is newer than the stream's position.
 func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.StoredChat) (upto wire.Offset, known bool) {
 	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.consumed)) {
@@ -244,8 +244,8 @@ func (s *messageStream) handleBatch(b *tail.Batch) bool {
 	return false
 }
 
-// extend queues the messages of range r, and advances the chat's position to the end of r. The parameter covered is the
-// chat's current position. extend returns false if there is a gap between covered and r, or if the cursor is full.
+// extend queues the messages of range r, and advances the chat's position to the end of r. The parameter `covered` is
+// the chat's current position. extend returns false if there is a gap between covered and r, or if the cursor is full.
 func (s *messageStream) extend(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
 	if covered >= r.Upto {
 		return true

@@ -47,7 +47,7 @@ type watched struct {
 	sentHash uint64 // hash of the last data sent
 	named    bool   // requested by ID; otherwise watched as a friend
 
-	// The fields read and granted are the feed's next offset, as reported by the last read and by the grant. The
+	// The fields `read` and `granted` are the feed's next offset, as reported by the last read and by the grant. The
 	// worker's lock guards wasRead, read and granted.
 	wasRead       bool
 	read, granted wire.Offset // granted is 0 before the grant, and is reset to 0 once it has been compared with read
@@ -64,8 +64,8 @@ func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	}
 }
 
-// compare calls the function record, which sets the field read or the field granted. If both offsets are then known and
-// differ, compare marks the user as stale.
+// compare calls the function record, which sets the field `read` or the field `granted`. If both offsets are then known
+// and differ, compare marks the user as stale.
 func (one *watched) compare(user wire.UserID, record func()) {
 	one.watch.mu.Lock()
 	record()
@@ -236,8 +236,8 @@ func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	}
 }
 
-// sendDropped sends a final event for each former friend. If the parameter all is set, it sends one for every user who
-// is no longer watched. A former friend's event includes the friend's profile. Older clients overwrite their stored
+// sendDropped sends a final event for each former friend. If the parameter `all` is set, it sends one for every user
+// who is no longer watched. A former friend's event includes the friend's profile. Older clients overwrite their stored
 // copy of a profile with every event, so an event without the profile would erase that copy.
 func (w *peopleWatch) sendDropped(ctx context.Context, all bool) error {
 	maps.DeleteFunc(w.dropped, func(_ wire.UserID, wasFriend bool) bool { return !wasFriend && !all })

@@ -81,7 +81,7 @@ func (c *Classes) checkTypes(ctx context.Context, v *Visit, class string, change
 	return nil
 }
 
-// writtenType returns the type that a change gives its column. The parameter want is the column's declared type.
+// writtenType returns the type that a change gives its column. The parameter `want` is the column's declared type.
 // Setting null or deleting the column yields the zero type.
 func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 	column, inner, dotted := strings.Cut(one.Path, ".")

@@ -275,7 +275,7 @@ func (d Devices) markComplete(ctx context.Context, at data.Place, l *deviceList,
 	_, _ = d.store.Save(ctx, s)
 }
 
-// Link subscribes a device to a client's push notifications, or unsubscribes it if the parameter on is false. The
+// Link subscribes a device to a client's push notifications, or unsubscribes it if the parameter `on` is false. The
 // parameter device is a push token or an installation id. A device without a row is ignored.
 func (d Devices) Link(ctx context.Context, client data.Place, device string, on bool) error {
 	op := jsonop.AddUnique

@@ -214,9 +214,10 @@ func list(ids []string) []any {
 	return all
 }
 
-// operators resolves the subqueries in the condition on one key. Each subquery becomes an $in or $nin operator that
-// lists the subquery's results. If the condition already uses that operator, the new operator is returned as a separate
-// condition, in the result more. An object must match resolved and every condition in more.
+// operators resolves the subqueries in the condition on one key, and returns the new condition as `resolved`. Each
+// subquery becomes an $in or $nin operator that lists the subquery's results. A condition can hold each operator only
+// once. So if the condition already has that operator, the new operator becomes a separate condition, which is returned
+// in `more`. An object must match `resolved` and every condition in `more`.
 func (r *resolver) operators(key string, value any) (resolved any, more []any, err error) {
 	ops, ok := value.(map[string]any)
 	if !ok {

@@ -366,7 +366,7 @@ func (t *objectTable) makeIndexSlot() error {
 	return nil
 }
 
-// addIndex adds the index s to the table. The index s was sorted from snapshots of its columns. The parameter live is
+// addIndex adds the index s to the table. The index s was sorted from snapshots of its columns. The parameter `live` is
 // an empty index that has the same spec but refers to the table's real columns. addIndex switches s to the real
 // columns, and reindexes the rows that have changed since the snapshots were taken.
 func (t *objectTable) addIndex(s, live *sortedIndex) {

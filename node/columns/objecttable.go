@@ -35,8 +35,8 @@ type objectTable struct {
 	live     int            // the number of rows in use
 	indexes  []*sortedIndex // the first is by id
 
-	// The field changed holds the rows written since a background build took its snapshot of some columns. It is nil if
-	// no build has a snapshot.
+	// The field `changed` holds the rows written since a background build took its snapshot of some columns. It is nil
+	// if no build has a snapshot.
 	changed map[uint32]struct{}
 	encoder encoder
 }

@@ -50,7 +50,7 @@ func verdictOf(s *where.Span) verdict {
 	return maybe
 }
 
-// filter is a [where.Filter] that is bound to the columns of a table. The field spans holds the ranges of keys that
+// filter is a [where.Filter] that is bound to the columns of a table. The field `spans` holds the ranges of keys that
 // satisfy the filter.
 type filter struct {
 	op     where.FilterOp

@@ -37,7 +37,7 @@ type Room struct {
 	mu      sync.Mutex
 	indexes map[*Index]struct{} // the open indexes
 
-	building  atomic.Int64 // entries reserved by builds; kept apart from the field held, so that an oversized build does not trigger shrink
+	building  atomic.Int64 // entries reserved by builds; kept apart from the field `held`, so that an oversized build does not trigger shrink
 	shrinking atomic.Bool  // a call of shrink is running
 
 	builds atomic.Int32  // number of classes with an active build

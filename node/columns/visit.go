@@ -96,7 +96,7 @@ func (a *visitPlan) bestBound(t *groupIndex) (best *where.Bound, count int) {
 }
 
 // preferOrder reports whether iterating over the sort column's index is better than checking the candidates of the
-// bound best. The parameter count is the number of those candidates. Iterating is better if count is at least
+// bound best. The parameter `count` is the number of those candidates. Iterating is better if count is at least
 // manyCandidates. It is also better if the candidates are a large share of all rows and the caller wants only a few
 // matches.
 func (a *visitPlan) preferOrder(t *groupIndex, best *where.Bound, count int) bool {

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// allows reports whether the object's ACL lets the caller read the object. If the parameter write is set, it checks for
-// write access instead.
+// allows reports whether the object's ACL lets the caller read the object. If the parameter `write` is set, it checks
+// for write access instead.
 func (o *Object) allows(by *Asker, write bool) bool {
 	var d document.Document
 	if acl, ok := o.Columns[document.ColumnACL]; ok {

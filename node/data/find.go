@@ -351,8 +351,8 @@ func (s *Shards) queryByIDs(ctx context.Context, app wire.AppID, ids []string, q
 }
 
 // merge merges the shards' responses into a page of up to limit objects. Each response holds at most perShard objects.
-// merge also returns the total count of matches. The result uncertain is the number of positions at the end of the page
-// that might be wrong, because the right objects for those positions might be ones that a shard did not return.
+// merge also returns the total count of matches. The result `uncertain` is the number of positions at the end of the
+// page that might be wrong, because the right objects for those positions might be ones that a shard did not return.
 func merge(answers []*ask.Answer, order where.Order, perShard, limit int) (page []ask.Object, count, uncertain int) {
 	type match struct {
 		object *ask.Object

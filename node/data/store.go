@@ -135,6 +135,6 @@ type Store interface {
 	Classes(ctx context.Context, app wire.AppID) (Classes, error)
 	// Save applies a write and returns the resulting object.
 	Save(ctx context.Context, s *Save) (*Object, error)
-	// Delete deletes an object. If the query in the parameter where is not empty, the object must match it.
+	// Delete deletes an object. If the query in the parameter `where` is not empty, the object must match it.
 	Delete(ctx context.Context, at Place, by Asker, where json.RawMessage) error
 }

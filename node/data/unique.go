@@ -119,7 +119,7 @@ func runParallel(n int, do func(i int)) {
 	others.Wait()
 }
 
-// tryClaim claims a value if the value is unclaimed. It also takes over an existing claim if the parameter replaces
+// tryClaim claims a value if the value is unclaimed. It also takes over an existing claim if the parameter `replaces`
 // holds that claim's number.
 func (u *claimer) tryClaim(ctx context.Context, v *document.Claimed, replaces uint64) (kernel.Result, error) {
 	return u.command(ctx, &document.Claim{Value: u.root(v), ID: u.at.ID, Number: random() | 1, Instead: replaces})

@@ -18,9 +18,9 @@ const (
 // is unreliable. The grace periods start again once the time is reliable. Call CollectBy before [Steward.Run].
 func (s *Steward) CollectBy(trusted clock.Trusted) { s.trusted = trusted }
 
-// sweep deletes the files that have been unreferenced for gracePeriod. The parameter local lists the files to consider,
-// with the value true for a referenced file. If an unreferenced file is still within its grace period, sweep adds the
-// file to the map named unreferenced, with the time at which the period started.
+// sweep deletes the files that have been unreferenced for gracePeriod. The parameter `local` lists the files to
+// consider, with the value true for a referenced file. If an unreferenced file is still within its grace period, sweep
+// adds the file to the map named unreferenced, with the time at which the period started.
 func (s *Steward) sweep(local map[Sum]bool, unreferenced map[Sum]time.Time, began time.Time) {
 	for sum, referenced := range local {
 		if referenced {

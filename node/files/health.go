@@ -29,8 +29,8 @@ func (s *Steward) Health() Health {
 	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damagedCopies.Load(), Store: trouble, Ownership: ownership}
 }
 
-// tally counts the database objects whose file is missing from this disk. The field lost counts only the objects whose
-// file is also absent from all other nodes.
+// tally counts the database objects whose file is missing from this disk. The field `lost` counts only the objects
+// whose file is also absent from all other nodes.
 type tally struct{ missing, lost int64 }
 
 // missingFile is a file that should be on this disk but is not.

@@ -60,7 +60,7 @@ type Steward struct {
 	walkLock   chan struct{} // a mutex that allows a cancelable wait; held during a walk
 	generation uint32        // see [NewSteward]
 	incomplete atomic.Bool   // files that belong on this disk may still have to be fetched
-	// The field moves counts the calls of Moved. The field movesHandled is the value of that counter at the start of
+	// The field `moves` counts the calls of Moved. The field movesHandled is the value of that counter at the start of
 	// the last finished walk.
 	moves, movesHandled atomic.Uint64
 	moved               chan struct{} // wakes Run; capacity 1
@@ -169,8 +169,8 @@ func (s *Steward) walk(ctx context.Context) error {
 }
 
 // reconcile marks the referenced files in one range, and fetches the missing ones. It counts the files that it failed
-// to fetch in the parameter found. The result complete is true if every file that is still missing is also absent from
-// all other nodes.
+// to fetch in the parameter `found`. The result `complete` is true if every file that is still missing is also absent
+// from all other nodes.
 func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (complete bool, err error) {
 	complete = true
 	for counted := false; ctx.Err() == nil; counted = true {
@@ -196,7 +196,7 @@ func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (co
 	return complete, context.Cause(ctx)
 }
 
-// fetchMissing fetches files from other nodes, and records failures in the scan. The result complete is true if every
+// fetchMissing fetches files from other nodes, and records failures in the scan. The result `complete` is true if every
 // file that failed is absent from all other nodes.
 func (s *Steward) fetchMissing(ctx context.Context, missing []missingFile, l *rangeScan) (complete bool, err error) {
 	failures := 0

@@ -95,7 +95,7 @@ func (s *S3) readMarker(ctx context.Context, content Content, app wire.AppID) (s
 }
 
 // checkOwner fails unless this cluster is known to own an app's files in the bucket that content names. The result
-// claimed is true if the bucket has a marker for the app.
+// `claimed` is true if the bucket has a marker for the app.
 func (s *S3) checkOwner(ctx context.Context, content Content, app wire.AppID) (claimed bool, _ error) {
 	if s.cluster == "" {
 		return false, nil
@@ -142,7 +142,7 @@ func writeMarker(ctx context.Context, bucket *objectstore.Bucket, app wire.AppID
 	return bucket.Put(ctx, ownerPrefix+string(app), objectstore.Upload{Body: strings.NewReader(owner), Size: int64(len(owner))})
 }
 
-// Disclaim is called when an app is restored from a backup. The parameter original names the backup's cluster, and is
+// Disclaim is called when an app is restored from a backup. The parameter `original` names the backup's cluster, and is
 // empty if that cluster is unknown. The app existed here, without data, before the restore. During that time this
 // cluster might have written a marker that names itself as the owner. Disclaim deletes that marker, because the marker
 // would stop the original cluster from deleting the app's files.
@@ -169,7 +169,7 @@ func (s *S3) Claim(ctx context.Context, apps func() []wire.AppID) error {
 	return nil
 }
 
-// claimAll runs one round of Claim. The parameter before maps each app to the time at which this cluster was last
+// claimAll runs one round of Claim. The parameter `before` maps each app to the time at which this cluster was last
 // confirmed as the app's owner. The result is the updated map.
 func (s *S3) claimAll(ctx context.Context, apps []wire.AppID, before map[wire.AppID]time.Time) map[wire.AppID]time.Time {
 	ctx, cancel := context.WithTimeout(ctx, bucketCheckInterval)

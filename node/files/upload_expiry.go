@@ -202,7 +202,7 @@ func (s *failFastStore) observe(err error) error {
 }
 
 // nextExpired returns the next batch of expired uploads, sorted by [Place]. The batch has up to maxExpiredBatch
-// uploads, all of which sort later than the parameter after.
+// uploads, all of which sort later than the parameter `after`.
 func nextExpired(ctx context.Context, begun Begun, now time.Time, after Place) (expired []Place, err error) {
 	cut := func() {
 		slices.SortFunc(expired, Place.compare)

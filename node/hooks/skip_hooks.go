@@ -31,7 +31,7 @@ func (c *Classes) IsKey(key string) bool {
 	return key != "" && subtle.ConstantTimeCompare([]byte(key), []byte(c.settings.Hooks.Key)) == 1
 }
 
-// Skips reports whether the marks of a request turn a hook off. The parameter trusted is true if the request has the
+// Skips reports whether the marks of a request turn a hook off. The parameter `trusted` is true if the request has the
 // hook key or the master key. No mark can turn off an account hook, such as onLogin.
 func (c *Classes) Skips(m *Marks, trusted bool, h Hook) bool {
 	field, subject := h.mark()

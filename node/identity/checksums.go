@@ -18,7 +18,7 @@ import (
 // the form "hash name". The checksum file lists two kinds of data files:
 //
 //   - files that have no checksum of their own;
-//   - files in which corruption could be mistaken for an interrupted write, as a crash leaves behind.
+//   - files whose reader would mistake corruption for a write that a crash interrupted.
 const sumsName = "stopped.sums"
 
 // WriteSums writes the checksum files for the given paths. It skips paths that do not exist.
@@ -82,7 +82,7 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 // names both.
 func compareIdentityFiles(fs vfs.FS, dir string) (path string, why error) {
 	path, other := fs.PathJoin(dir, fileName), fs.PathJoin(dir, "meta", fileName)
-	a, _ := readFile(fs, path) // Look reports read errors
+	a, _ := readFile(fs, path) // the function [Look] reports read errors, so they are ignored here
 	b, _ := readFile(fs, other)
 	differ := 0
 	for i := 0; len(a) == len(b) && i < len(a); i++ {

@@ -48,7 +48,7 @@ type Answer struct {
 }
 
 // Tell builds this node's response to a caller, from its identity and its copy of the cluster's metadata. The parameter
-// sure is the value for [Answer.Sure].
+// `sure` is the value for [Answer.Sure].
 func (i Identity) Tell(table *cluster.Table, sure bool, caller wire.NodeID) Answer {
 	a := Answer{Store: i.Store, Generation: max(i.Generation, 1), Member: i.Store != "" && (i.InUse || len(i.First) > 0 || i.Generation > 1), First: i.First}
 	if !table.Ready() {

@@ -69,8 +69,8 @@ func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error
 	return operations.Route(a, req)
 }
 
-// Execute runs an encoded query against a shard's state, and returns the encoded response frame. The result reached is
-// false if the state has not yet reached the offset atLeast.
+// Execute runs an encoded query against a shard's state, and returns the encoded response frame. The result `reached`
+// is false if the state has not yet reached the offset atLeast.
 func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, reached bool, err error) {
 	return operations.Execute(st, app, user, request, atLeast)
 }

@@ -61,8 +61,8 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 }
 
 // checkHookedIDs refuses a third-party login whose primary id the hook onAuthData might not have checked. It applies
-// only if that hook is the only check of the login. The parameter sent is the login as the client sent it, and l is the
-// login that the hook returned.
+// only if that hook is the only check of the login. The parameter `sent` is the login as the client sent it, and l is
+// the login that the hook returned.
 //
 // A login can have several different ids, but only its primary id is used to find the account. A login with several ids
 // is refused if the hook left the client's primary id unchanged, because the hook might have checked one of the other

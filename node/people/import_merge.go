@@ -15,7 +15,7 @@ import (
 // long as that digest matches the current hash, the password has not been changed in this cluster.
 const secretRehashed = "rehashed"
 
-// ImportRules returns the rules for merging imported rows into accounts. For the parameter unlisted, see
+// ImportRules returns the rules for merging imported rows into accounts. For the parameter `unlisted`, see
 // [Options.Unlisted].
 func ImportRules(unlisted bool) merge.Rules {
 	return merge.Rules{

@@ -15,7 +15,8 @@ import (
 // unionOf returns the authData key under which LeanCloud stores a platform's unionid.
 func unionOf(platform string) string { return "_" + platform + "_unionid" }
 
-// isUnionPath reports whether a path names the field of an account that holds the lookup digest of a unionid.
+// isUnionPath reports whether a path names an account field in which the digest (hash) of a unionid is stored. A login
+// by unionid finds the account by that digest.
 func isUnionPath(path string) bool { return strings.HasPrefix(path, columnAuthDigests+"._") }
 
 // union holds the unionid fields of a login.
@@ -37,8 +38,8 @@ func (l *login) union() union {
 func (u union) path() string   { return columnAuthDigests + "." + unionOf(u.platform) }
 func (u union) digest() string { return digest(unionOf(u.platform), u.id) }
 
-// secret returns the name of an entry in an account's Secrets. That entry marks the account as the unionid's main
-// account.
+// secret returns the key under which an account's Secrets map stores the unionid, such as "authData._weixin_unionid".
+// Only the unionid's main account has an entry with that key.
 func (u union) secret() string { return secretAuthData + "." + unionOf(u.platform) }
 
 // dropUnusedUnionIDs removes unused unionids from the account o. A unionid is unused if none of the account's logins
@@ -54,7 +55,9 @@ func (d *draft) dropUnusedUnionIDs(o *data.Object) {
 			continue
 		}
 		d.remove(path)
-		if name := secretAuthData + "." + platform; o.Secrets[name] != nil { // as in LeanCloud, a main account also has the unionid as an entry of authData, next to its logins
+		// An account's authData is stored in o.Secrets, with one entry for each login. As in LeanCloud, a main account
+		// has an additional entry there for the unionid. Remove that entry too.
+		if name := secretAuthData + "." + platform; o.Secrets[name] != nil {
 			d.secrets[name] = json.RawMessage("null")
 		}
 	}

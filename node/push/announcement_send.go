@@ -159,7 +159,7 @@ func (s *announcementStep) loadPage(ctx context.Context, e *job) (last string, e
 }
 
 // eligibleDevices returns the devices that are signed in, according to login data that was read at or after the time in
-// the parameter since. If the announcement pushes a broadcast message, the result also omits devices on which the app
+// the parameter `since`. If the announcement pushes a broadcast message, the result also omits devices on which the app
 // is in the foreground.
 func (a *App) eligibleDevices(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
 	all, logins, err := a.signedIn(ctx, all, since)
@@ -218,7 +218,7 @@ func (s *announcementStep) explicitRows() []data.Object {
 }
 
 // recordResult updates the announcement's record after a page was sent to one push service. If sendErr is not nil, the
-// same page is retried after a backoff. Otherwise the service's cursor moves to the row ID in the parameter next. An
+// same page is retried after a backoff. Otherwise the service's cursor moves to the row ID in the parameter `next`. An
 // empty next means that the page was the last one.
 func (s *announcementStep) recordResult(o *sink, prog *progress, next string, sendErr error) {
 	s.mu.Lock()

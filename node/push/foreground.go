@@ -39,7 +39,7 @@ func (l *Logins) suppresses(s *Settings, d *device) bool {
 }
 
 // wakeable returns the devices that are signed in and not in the foreground. It uses only login data that was read at
-// or after the time in the parameter since, which is in milliseconds since 1970.
+// or after the time in the parameter `since`, which is in milliseconds since 1970.
 func (a *App) wakeable(ctx context.Context, all []*device, since int64) ([]*device, error) {
 	s := a.settings.Load()
 	all, logins, err := a.signedIn(ctx, all, since)

@@ -89,7 +89,7 @@ func (p *progress) waitsOnlyFor(rows map[string]bool) bool {
 }
 
 // nextProbe returns the delay before a conversation's failed notification is retried, given the progress p of a probe.
-// The parameter previous is the progress of the probe's message before this probe, or nil.
+// The parameter `previous` is the progress of the probe's message before this probe, or nil.
 func (p *progress) nextProbe(previous *progress, blocked map[string]bool) time.Duration {
 	switch {
 	case len(p.done) > 0 && (previous == nil || len(p.done) > len(previous.done)):

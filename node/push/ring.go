@@ -52,8 +52,8 @@ type ring struct {
 	requests ringRequests
 }
 
-// Ring starts pushing a call. The parameter started is the call's start time, in milliseconds since 1970. The function
-// read returns the call's state from the local replica. Ring never blocks.
+// Ring starts pushing a call. The parameter `started` is the call's start time, in milliseconds since 1970. The
+// function read returns the call's state from the local replica. Ring never blocks.
 func (a *App) Ring(started int64, read func() (Ringing, error)) {
 	until := started + ringWindow.Milliseconds()
 	if a.node.Millis() >= until { // the call is old, as when the Raft log is replayed

@@ -60,7 +60,7 @@ func (h *Holds) Behind(lane string, n uint64) time.Duration {
 	return wait
 }
 
-// Extend prolongs all holds. The parameter pause is the length of a period in which the node did not read from the
+// Extend prolongs all holds. The parameter `pause` is the length of a period in which the node did not read from the
 // client, so that no retry could arrive.
 func (h *Holds) Extend(pause time.Duration) {
 	for lane, held := range h.lanes {

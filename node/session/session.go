@@ -54,7 +54,7 @@ type Backend interface {
 	// Do starts a request, and takes ownership of req. It calls s.Answer exactly once, now or later, from any
 	// goroutine.
 	Do(s *Session, req *pb.Request)
-	// Ended is called once for every session that was started. The parameter clean is true if the client signed out.
+	// Ended is called once for every session that was started. The parameter `clean` is true if the client signed out.
 	Ended(s *Session, clean bool)
 }
 

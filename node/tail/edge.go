@@ -20,7 +20,7 @@ type Dialer interface {
 	// Shard returns the shard that owns a log, or false if the slot map is not known yet. Its results change only
 	// during [Edge.Reroute].
 	Shard(log state.LogKey) (wire.ShardID, bool)
-	// Open opens a stream to the hub of the shard's presumed leader. The parameter try is the number of the attempt,
+	// Open opens a stream to the hub of the shard's presumed leader. The parameter `try` is the number of the attempt,
 	// starting at 0. The cached leader may stay wrong indefinitely, so consecutive attempts must eventually reach every
 	// node that could be the leader.
 	Open(ctx context.Context, s wire.ShardID, try int) (Stream, error)

@@ -18,7 +18,7 @@ type followedLog struct {
 	byUser map[wire.UserID][]*Subscription // subs by user; nil as long as there are few subscriptions
 
 	notices   bool                // members see membership notifications
-	noticesAt wire.Offset         // the offset at which the field notices was last set
+	noticesAt wire.Offset         // the offset at which the field `notices` was last set
 	present   map[wire.UserID]int // for a chat room: the number of subscriptions of each viewer
 	wills     *receivedWills      // the messages sent on behalf of disconnected users (see [Will]); nil until one arrives
 	backlog   *backlog            // updates that a [pacer] has yet to deliver; nil if the log never needed one

@@ -65,7 +65,7 @@ func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.User
 }
 
 // FollowedElsewhere reports whether an edge other than the given one follows a log. For a user's log, that means that
-// the user has a session on another node. The result known reports whether the result elsewhere is certain. It is
+// the user has a session on another node. The result `known` reports whether the result `elsewhere` is certain. It is
 // certain if another edge was found, or if the hub's data is complete.
 func (h *Hub) FollowedElsewhere(log state.LogKey, edge wire.NodeID) (elsewhere, known bool) {
 	h.mu.Lock()

@@ -220,7 +220,7 @@ func (p *pacer) run(ctx context.Context) {
 }
 
 // visit delivers the backlog to the next visitChunk subscriptions. It returns how long to pause afterwards. The result
-// more is false once the backlog is empty.
+// `more` is false once the backlog is empty.
 func (p *pacer) visit() (pause time.Duration, more bool) {
 	f := p.follow
 	t := f.lock()

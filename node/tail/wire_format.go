@@ -35,8 +35,8 @@ const (
 //
 //	| number | index | flags (1 byte) | record | record ... |
 //
-// The field number counts the stream's messages from 1. The field index is a Raft index: this message and the earlier
-// ones contain all changes to the edge's logs up to that index. The records are:
+// The field `number` counts the stream's messages from 1. The field `index` is a Raft index: this message and the
+// earlier ones contain all changes to the edge's logs up to that index. The records are:
 //
 //	push      | 1 | log | after | count | (origin | length, entry) ... |   all entries in (after, after + count]
 //	answer    | 2 | id | refusal (1 byte) | last | floor | from | read | flags (1 byte) |   then by its flags | name | avatar | or | list |

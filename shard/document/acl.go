@@ -35,7 +35,7 @@ func readCaller(r *bin.Reader) Asker {
 // A caller who is not listed may neither read nor write. Without the column, everyone may do both.
 const ColumnACL = "ACL"
 
-// Allows reports whether the object's ACL gives the caller access: write access if the parameter write is true, and
+// Allows reports whether the object's ACL gives the caller access: write access if the parameter `write` is true, and
 // read access otherwise.
 func (d *Document) Allows(caller *Asker, write bool) bool {
 	text := d.Column(ColumnACL)

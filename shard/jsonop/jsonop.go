@@ -34,9 +34,9 @@ var (
 )
 
 // Apply applies an operation at a path of keys inside the JSON value old, and returns the new value. The parameter
-// present is false if there is no old value. The result named exists is false if there is no new value. Missing objects
-// on the path are created, unless they would stay empty. Values have the types that [Decode] returns. Apply might
-// modify old in place.
+// `present` is false if there is no old value. The result named exists is false if there is no new value. Missing
+// objects on the path are created, unless they would stay empty. Values have the types that [Decode] returns. Apply
+// might modify old in place.
 func Apply(old any, present bool, path []string, op Op, value any) (changed any, exists bool, err error) {
 	if len(path) == 0 {
 		return applyHere(old, present, op, value)

@@ -64,9 +64,9 @@ const (
 	pendingQueues
 )
 
-// slotEntry is the entry of a listed slot, which is a slot that might have rows outside the mirror. The field earliest
-// is a lower bound of the due times of those rows. Apply only lowers that bound. A query raises the bound after
-// scanning the slot, unless Apply has written to the slot in the meantime.
+// slotEntry is the entry of a listed slot, which is a slot that might have rows outside the mirror. The field
+// `earliest` is a lower bound of the due times of those rows. Apply only lowers that bound. A query raises the bound
+// after scanning the slot, unless Apply has written to the slot in the meantime.
 type slotEntry struct {
 	earliest int64
 	change   uint64 // the value of pending.mu.clock at the slot's last change

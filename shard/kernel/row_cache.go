@@ -42,8 +42,8 @@ type Codec[V any] struct {
 // NewCache returns a cache that starts a new generation once the current one exceeds limit values.
 func NewCache[V any](limit int) *Cache[V] { return NewTieredCache(limit, nil, Codec[V]{}) }
 
-// NewTieredCache is like [NewCache], but evicted values move to the given PackedCache. If the parameter packed is nil,
-// they are discarded.
+// NewTieredCache is like [NewCache], but evicted values move to the given PackedCache. If the parameter `packed` is
+// nil, they are discarded.
 func NewTieredCache[V any](limit int, packed *PackedCache, codec Codec[V]) *Cache[V] {
 	c := &Cache[V]{limit: limit, packed: packed, codec: codec}
 	c.Clear()

@@ -202,7 +202,7 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 	}
 }
 
-// filterNeeds reports whether the key of a written row must be added to the filter now. The parameter existed is true
+// filterNeeds reports whether the key of a written row must be added to the filter now. The parameter `existed` is true
 // if the row or its group is known to be in the store already.
 func (m *rowMemory) filterNeeds(slot wire.Slot, existed bool) bool {
 	switch {

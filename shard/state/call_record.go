@@ -11,7 +11,7 @@ import (
 const MissedCallText = "[missed call]"
 
 // writeRecord writes the call record: a message from the caller about a call that has stopped ringing. The message's
-// text is a fallback for clients that do not support calls. The parameter face is the caller's name and avatar.
+// text is a fallback for clients that do not support calls. The parameter `face` is the caller's name and avatar.
 func (c *Call) writeRecord(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return

@@ -326,8 +326,8 @@ func (list *chatList) adjustCounters(b []byte, c *ChatRow, add bool) []byte {
 	return nil
 }
 
-// setChatMembership records a membership in the user's list, if they have a list. The parameter joined is the offset at
-// which they joined, or 0 to end the membership.
+// setChatMembership records a membership in the user's list, if they have a list. The parameter `joined` is the offset
+// at which they joined, or 0 to end the membership.
 func setChatMembership(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
 	list, ok := loadChatList(t, s)
 	if !ok {

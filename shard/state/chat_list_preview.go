@@ -73,7 +73,7 @@ func (s *chatMessageSearch) visit(message *Message) bool {
 }
 
 // lastChatMessage returns the newest message that matches the search, or nil. It considers only messages whose sequence
-// number is greater than the parameter after.
+// number is greater than the parameter `after`.
 func lastChatMessage(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s chatMessageSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
@@ -273,7 +273,7 @@ func (cp *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 }
 
 // unreadMentions returns the first maxMentions messages that mention a user. It considers only messages whose sequence
-// number is greater than the parameter after.
+// number is greater than the parameter `after`.
 func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
 	var named, all keyBuffer
 	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(named[:0], tableMention), user), c.scope.Key(all[:0], tableMentionAll)} {

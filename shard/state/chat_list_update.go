@@ -56,7 +56,7 @@ func (c listUpdater) idleMillis() int64 {
 }
 
 // migrate switches a listed conversation to the rules of format level 17. Those rules apply to the log entries whose
-// offset is greater than the parameter since. The switch is permanent, even if a later Raft entry has a lower level.
+// offset is greater than the parameter `since`. The switch is permanent, even if a later Raft entry has a lower level.
 func (c listUpdater) migrate(since wire.Offset) {
 	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
 		c.head.listChanges, c.head.listedSince = 1, since

@@ -14,10 +14,12 @@ type ChatSettings struct {
 	Drafted int64    `json:",omitempty"` // when a draft was last set, in Unix milliseconds
 	Labels  []uint32 `json:",omitempty"` // folder ids; may include deleted folders
 
-	// Drafting is set if the chat has a draft that keeps the chat in the list even without messages. Drafts from before
-	// format level 22 must not have that effect. The effect changes a chat's sort key, so the keys that are already
-	// stored would no longer match the chats' rows. That is why Drafting is a separate flag, and is not derived from
-	// Draft.
+	// Drafting is true if Draft is not empty and was set at format level 22 or later. Such a draft keeps the chat in
+	// the user's chat list even if the chat has no messages.
+	//
+	// Drafting affects the chat's sort key, so the flag cannot be derived from Draft. A chat with a draft from before
+	// level 22 has a stored sort key that was computed without this rule. If the rule applied to that draft, the stored
+	// key would no longer match the key computed from the chat's row.
 	Drafting bool `json:",omitempty"`
 }
 

@@ -144,7 +144,7 @@ func (e *edit) encode() error {
 }
 
 // diffJSON returns a JSON object that has the current value of each changed path. It omits deleted values and values
-// that are not JSON. As an exception, a deleted property appears as null if the parameter removed lists it.
+// that are not JSON. As an exception, a deleted property appears as null if the parameter `removed` lists it.
 func (e *edit) diffJSON(removed []string) ([]byte, error) {
 	diff := map[string]any{}
 	for _, name := range removed {

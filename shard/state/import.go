@@ -234,8 +234,8 @@ func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.R
 	return result
 }
 
-// updateInfo updates the conversation's info from the source. The parameter newer is true if the source's name and
-// properties replace the stored ones. The parameter joining is the number of members that are about to be added.
+// updateInfo updates the conversation's info from the source. The parameter `newer` is true if the source's name and
+// properties replace the stored ones. The parameter `joining` is the number of members that are about to be added.
 func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, joining int) {
 	if newer {
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)

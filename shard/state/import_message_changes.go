@@ -53,7 +53,7 @@ func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 }
 
 // hasLocalOverride reports whether a change made in this cluster takes precedence over a message that is being
-// imported. The parameter stored is this cluster's copy of the message, or nil if there is none.
+// imported. The parameter `stored` is this cluster's copy of the message, or nil if there is none.
 func (c *conversation) hasLocalOverride(r kernel.Reader, stored *Message, source *ImportedMessage, digest func() uint64) bool {
 	if stored == nil {
 		return c.head.floorSeq > 0 && source.Timestamp <= c.importRecord(r).Trimmed

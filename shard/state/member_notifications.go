@@ -83,8 +83,8 @@ type Muting struct {
 	Until int64 `json:",omitempty"`
 }
 
-// fieldsWith encodes or decodes m together with a boolean field of the enclosing value, the parameter flag. That field
-// had a byte of its own before format level 22 added Muting, and the bits of m now share that byte.
+// fieldsWith encodes or decodes m together with a boolean field of the enclosing value, the parameter `flag`. That
+// field had a byte of its own before format level 22 added Muting, and the bits of m now share that byte.
 func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {

@@ -118,7 +118,7 @@ func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
 	return kernel.Result{}
 }
 
-// compare splits the changes into those to apply and those with a version conflict. The result count is the number of
+// compare splits the changes into those to apply and those with a version conflict. The result `count` is the number of
 // extensions that the message will have afterwards.
 func (c *Extend) compare(t *txn, prefix []byte) (applied, conflicts extensionList, count int) {
 	if !c.Clear {

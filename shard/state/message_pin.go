@@ -80,7 +80,7 @@ func (c *conversation) togglePin(t *txn, m *Message) kernel.Result {
 	return c.appendMetadataEntry(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
 }
 
-// pinned returns pinned messages, oldest first. The parameter dropped selects either the messages with [TraitDropped]
+// pinned returns pinned messages, oldest first. The parameter `dropped` selects either the messages with [TraitDropped]
 // or the messages without it. A dropped message was sent in a direct chat by a user who is silently blocked, and only
 // that user sees it. Dropped messages therefore count toward maxPinned separately from the others.
 func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {

@@ -81,8 +81,8 @@ func (m *Message) mentions(user wire.UserID) bool {
 	return m.MentionAll || slices.Contains(m.Mentions, user)
 }
 
-// ofMessage returns the verdict on a message, with the fields pushed and silenced left unset. The result push is true
-// if the message would be pushed, ignoring the member's notification settings.
+// ofMessage returns the verdict on a message, with the fields `pushed` and `silenced` left unset. The result `push` is
+// true if the message would be pushed, ignoring the member's notification settings.
 func (s *recipientState) ofMessage(m *Message) (v verdict, push bool) {
 	v.visible = m.Seq > s.after && !s.hidden && m.visibleTo(s.user)
 	if !v.visible || !s.isAddressedBy(m) {
@@ -130,7 +130,7 @@ func (m *Message) isPushable() bool {
 func (e *Entry) MayPush() bool { return e.CompletesMessage() && e.Message.isPushable() }
 
 // MayPushTo reports whether a message can cause a push notification for a member. It assumes that the member follows
-// the message's thread and has not read the message. The result quiet means that the notification is sent only if the
+// the message's thread and has not read the message. The result `quiet` means that the notification is sent only if the
 // app's webhook forces it. [Chats.StillUnread] makes the final decision.
 func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 	s := member.recipientState()

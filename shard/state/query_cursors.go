@@ -31,7 +31,7 @@ type CursorQuery struct {
 	Limit        int
 }
 
-// CursorsAfter returns a page of cursors. The result next is the [CursorQuery.After] for the following page, or empty
+// CursorsAfter returns a page of cursors. The result `next` is the [CursorQuery.After] for the following page, or empty
 // on the last page.
 func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, err error) {
 	v, err := s.View()

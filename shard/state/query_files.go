@@ -38,7 +38,7 @@ func decodeFileRow(key, value []byte) (FileRow, error) {
 // Get returns one file for each id. An element is nil if the reader is not allowed to see that file. Until a file is
 // sent, only its owner and the app are allowed to see it.
 //
-// The parameter now is the wall-clock time. The shard's own time advances only with Raft entries, so it is not enough
+// The parameter `now` is the wall-clock time. The shard's own time advances only with Raft entries, so it is not enough
 // to detect that a file has expired.
 func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 	found := make([]*File, len(ids))

@@ -106,7 +106,7 @@ func (c conversationView) mayHaveColumnEdits() bool {
 }
 
 // SentHere reports whether a conversation has a message that was not imported, scanning backwards from a sequence
-// number. The result next is the sequence number at which to continue, or 0 if the result is final.
+// number. The result `next` is the sequence number at which to continue, or 0 if the result is final.
 func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, next wire.Seq, err error) {
 	err = s.conversation(id, func(c conversationView) {
 		if found = c.head.count > 0; found { // imported messages never raise this unread counter

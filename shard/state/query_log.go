@@ -173,7 +173,7 @@ func idsSize(ids []wire.UserID) int {
 }
 
 // walk calls f with the log's entries in (after, upto], with messages in their current version. If f returns false,
-// walk stops, and the result finished is false. Otherwise reachedOffset is the offset up to which walk has read.
+// walk stops, and the result `finished` is false. Otherwise reachedOffset is the offset up to which walk has read.
 // reachedOffset is less than upto if the range is too large for one page.
 //
 // Only non-message entries are stored by offset. Messages are stored by sequence number. Between two non-message

@@ -32,8 +32,8 @@ func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error)
 	return all, err
 }
 
-// Readers returns a page of the users who have read a message. If the parameter unread is true, it returns instead the
-// recipients who have not read it.
+// Readers returns a page of the users who have read a message. If the parameter `unread` is true, it returns instead
+// the recipients who have not read it.
 func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (page []wire.UserID, more bool, err error) {
 	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		if refusal := mayReadReceipts(m, r.User); refusal != kernel.None {

@@ -143,7 +143,7 @@ func (c conversationView) findRoot(id wire.MessageID, reader wire.UserID, a *Acc
 	return 0
 }
 
-// Threads returns a page of the threads in which the reader can read the root or a reply. The result next is the
+// Threads returns a page of the threads in which the reader can read the root or a reply. The result `next` is the
 // [ThreadQuery.From] of the following page, or 0 after the last page. Even a page that is not the last can be short or
 // empty.
 func (s Asides) Threads(r Reader, q ThreadQuery) (page []Thread, next wire.Seq, err error) {

@@ -59,7 +59,7 @@ type userRule struct {
 	afterAnonymize func(c roster, user wire.UserID, key []byte)
 
 	mayRemain bool   // [Erase] can leave the user's id in such rows
-	note      string // an explanation; required if mayRemain is set, or if the fields owns and names are both nil
+	note      string // an explanation; required if mayRemain is set, or if the fields `owns` and `names` are both nil
 }
 
 func namesNoUser(why string) userRule { return userRule{note: why} }

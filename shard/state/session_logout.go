@@ -12,7 +12,7 @@ import (
 //   - It discards the session's will (a message to send if the session is lost).
 //   - It removes the user from the session's chat room.
 //
-// Result.Count is how many of the tag, the will and the room existed.
+// Result.Count is the number of these three steps that had something to release, discard or remove: 0 to 3.
 type Logout struct {
 	User    wire.UserID
 	Tag     string // empty: none

@@ -96,8 +96,8 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return c.store(t, conv, m, &s, shown)
 }
 
-// store writes a stream's row after [AppendMessage.advance], and notifies the stream's readers. The parameter shown is
-// the text that advance returned.
+// store writes a stream's row after [AppendMessage.advance], and notifies the stream's readers. The parameter `shown`
+// is the text that advance returned.
 func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream, shown []byte) kernel.Result {
 	key := streamKey(conv.scope, m.Seq)
 	if s.Active = t.Stamp; len(s.Tail) >= streamChunkBytes {

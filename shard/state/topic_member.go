@@ -30,7 +30,7 @@ func (s *topicSettings) fields(f *fieldCodec) {
 	enumField(f, &s.Quiet, SwitchOff+1)
 }
 
-// muting returns the notification mute that applies in the topic. The parameter shared is the member's mute in the
+// muting returns the notification mute that applies in the topic. The parameter `shared` is the member's mute in the
 // community.
 func (s *topicSettings) muting(shared Muting) Muting {
 	if s.Quiet != SwitchKeep || s.Muting.Until != 0 {

@@ -62,7 +62,8 @@ type Membership struct {
 }
 
 // UserConversations returns a page of a user's conversations, newest membership first. Unless beforeEntry is 0, it
-// returns only memberships whose Entry is less than beforeEntry. The result more reports whether there is another page.
+// returns only memberships whose Entry is less than beforeEntry. The result `more` reports whether there is another
+// page.
 func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, beforeEntry wire.Offset, limit int) (page []Membership, more bool, err error) {
 	v, err := s.View()
 	if err != nil {

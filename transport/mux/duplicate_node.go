@@ -159,7 +159,7 @@ func (m *Mux) linkTo(id wire.NodeID) (_ *link, last uint64) {
 	return p.mu.link, p.mu.theirs.process.id
 }
 
-// needsAddressCheck reports whether to look for a rival at the address of the newcomer's node. The parameter last is
+// needsAddressCheck reports whether to look for a rival at the address of the newcomer's node. The parameter `last` is
 // the id of the process on the most recent link. The check is skipped for edge nodes that have been running for longer
 // than ageTolerance. Those edge nodes all reconnect at once after this node restarts, and a firewall might block their
 // addresses.

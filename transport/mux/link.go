@@ -84,7 +84,7 @@ func (l *link) write() {
 	}
 }
 
-// next returns the next batch of frames to write. The parameter last is the time of the last write. If the batch is
+// next returns the next batch of frames to write. The parameter `last` is the time of the last write. If the batch is
 // empty, the second result (due) is the time at which to call next again. The third result (ok) is false if l is no
 // longer the peer's link.
 func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, due time.Time, ok bool) {

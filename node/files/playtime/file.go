@@ -14,7 +14,7 @@ const (
 type file struct {
 	from     io.ReadSeeker
 	size     int64
-	window   []byte // the buffered bytes; they end at the offset in the field position
+	window   []byte // the buffered bytes; they end at the offset in the field `position`
 	position int64  // the current offset of the underlying reader
 	read     int64  // total bytes read so far
 	failed   bool   // a read has failed, or maxRead is reached

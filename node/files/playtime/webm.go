@@ -31,7 +31,7 @@ type webm struct {
 	tracks    map[uint64]webmTrack
 }
 
-// webmTrack holds the timestamps of a track's blocks. The field step is the shortest interval between two blocks, and
+// webmTrack holds the timestamps of a track's blocks. The field `step` is the shortest interval between two blocks, and
 // serves as the duration of the final block.
 type webmTrack struct{ first, last, previous, step int64 }
 

@@ -2,7 +2,7 @@ package thumbnail
 
 import "container/list"
 
-// key identifies a thumbnail by its source image and its parameters. A key with zero parameters (the field wanted)
+// key identifies a thumbnail by its source image and its parameters. A key with zero parameters (the field `wanted`)
 // stands for all thumbnails of the source. Such a key caches the fact that the source is not a usable image.
 type key struct {
 	source string

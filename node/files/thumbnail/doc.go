@@ -1,4 +1,5 @@
-// Package thumbnail makes thumbnails of JPEG, PNG, GIF and WebP images, and measures HEIC and AVIF too.
+// Package thumbnail makes thumbnails of JPEG, PNG, GIF and WebP images. It also reads the width and height of images in
+// those formats, and of HEIC and AVIF images, for which it makes no thumbnails.
 //
 // The query of the image's URL describes the thumbnail, in the syntax that LeanCloud's SDKs use:
 //

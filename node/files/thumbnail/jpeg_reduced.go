@@ -17,7 +17,7 @@ const maxHuffmanTables = 1024
 
 var errJPEG = errors.New("malformed or unsupported JPEG")
 
-// reducedJPEG decodes a JPEG (ITU-T T.81) at n/8 of its size, where n is the field eighths. It supports 8-bit samples
+// reducedJPEG decodes a JPEG (ITU-T T.81) at n/8 of its size, where n is the field `eighths`. It supports 8-bit samples
 // and Huffman coding.
 //
 // image/jpeg decodes only at full size, and needs 7.5 to 15 bytes for each pixel of a progressive photo. This decoder
@@ -48,7 +48,7 @@ type component struct {
 	blocks    image.Point // blocks in the whole image, including padding
 	visible   image.Point // blocks that are not only padding
 	// The field output is the size, in samples, to which a block is decoded. It is chosen so that all components end up
-	// with the same resolution. The field kept is the number of frequencies that are kept in each direction.
+	// with the same resolution. The field `kept` is the number of frequencies that are kept in each direction.
 	output, kept image.Point
 
 	slots        [64]int8 // indexed by zigzag position: the index among a block's kept coefficients, or -1
@@ -60,8 +60,8 @@ type component struct {
 
 func area(p image.Point) int { return p.X * p.Y }
 
-// jpegDecoders reports which decoders can be used for a file. The result standard is true if image/jpeg can be used,
-// and the result reduced is true if reducedJPEG can be used. The choice is made before decoding, because trying a
+// jpegDecoders reports which decoders can be used for a file. The result `standard` is true if image/jpeg can be used,
+// and the result `reduced` is true if reducedJPEG can be used. The choice is made before decoding, because trying a
 // second decoder after a failure would exceed the estimated memory and time.
 //
 // image/jpeg supports only the common sampling factors, and miscounts the blocks of some scans. It also requires every

@@ -122,7 +122,7 @@ func (h *DeadLetters) decide(rw http.ResponseWriter, r *http.Request) {
 }
 
 // decidePage applies the decision d to the next page of dead letters of each shard and sink. It advances the cursors,
-// and adds the page's counts to the parameter decided.
+// and adds the page's counts to the parameter `decided`.
 func (h *DeadLetters) decidePage(ctx context.Context, app wire.AppID, d *adminapi.DeadLetterDecision, cursors map[string]outlet.LetterID, decided *adminapi.DeadLettersDecided) (more bool, err error) {
 	lists, err := h.querySinks(ctx, app, ask.Outlets{Conversation: d.Conversation, After: cursors})
 	if err != nil {

@@ -34,7 +34,7 @@ func (h *DeadLetters) queryHookEvents(ctx context.Context, app wire.AppID, q *as
 	return lists, err
 }
 
-// addHookEvents adds the app's undelivered hook events, if there are any, to the response in the parameter all.
+// addHookEvents adds the app's undelivered hook events, if there are any, to the response in the parameter `all`.
 func (h *DeadLetters) addHookEvents(ctx context.Context, app wire.AppID, all *adminapi.DeadLetters) error {
 	lists, err := h.queryHookEvents(ctx, app, &ask.HookEvents{})
 	info := adminapi.SinkInfo{Name: classHooksSink}

@@ -108,7 +108,7 @@ func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire
 
 // readStrict decodes a JSON body and rejects unknown fields. If unknown fields were ignored, a misspelled "read_only"
 // would create an unrestricted key, and a misspelled "seconds" would create a permanent ban. On failure, readStrict
-// writes an error response. The parameter expected describes a valid body for that response.
+// writes an error response. The parameter `expected` describes a valid body for that response.
 func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
 	var body json.RawMessage
 	if !httpjson.Read(rw, r, &body) {

@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// PushTester sends a test notification to all devices of a user. The result configured is false if the app has no push
-// services.
+// PushTester sends a test notification to all devices of a user. The result `configured` is false if the app has no
+// push services.
 type PushTester func(ctx context.Context, app *cluster.App, user wire.UserID, text string) (devices []push.Tried, configured bool, err error)
 
 // Push manages an app's credentials for push services, and tests them.

@@ -108,7 +108,7 @@ func validateWordLists(lists adminapi.WordLists) error {
 	return nil
 }
 
-// deleteReplaced deletes the old versions of the replaced lists. The parameter before is the app as it was before the
+// deleteReplaced deletes the old versions of the replaced lists. The parameter `before` is the app as it was before the
 // change. A failed deletion is only logged, because its only effect is wasted disk space.
 func (h *WordLists) deleteReplaced(ctx context.Context, before *cluster.App, replaced adminapi.WordLists) {
 	for action, setting := range listSettings(before) {

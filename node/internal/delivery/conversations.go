@@ -158,7 +158,7 @@ func (r *Conversations) Applied(a state.Applied) {
 }
 
 // addToBacklogs records the log entries that a Raft entry has appended, and wakes the dispatchers that read those logs.
-// The parameter people is true for the logs of events about people, and false for conversation logs.
+// The parameter `people` is true for the logs of events about people, and false for conversation logs.
 func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appended, people bool) {
 	var last source
 	for i := range appended {

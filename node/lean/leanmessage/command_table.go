@@ -5,7 +5,7 @@ import "github.com/quorate/quorate/wire/leanpb"
 // anyOp, as the operation in a key of the [commandTable], matches every operation of that command type.
 const anyOp leanpb.OpType = -1
 
-// command is a row of the [commandTable]. Exactly one of the fields handle, start and onSocket is set.
+// command is a row of the [commandTable]. Exactly one of the fields `handle`, `start` and `onSocket` is set.
 type command struct {
 	rate       rateClass // which rate limit the command counts against
 	lookupRate rateClass // replaces rate when a query looks conversations up by ID; 0 if unused

@@ -110,7 +110,7 @@ func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r k
 	return r, nil
 }
 
-// membersChanged builds the reply to a change of members. The parameter benign is a refusal that is treated as a
+// membersChanged builds the reply to a change of members. The parameter `benign` is a refusal that is treated as a
 // success, such as "already a member" for an add.
 func (c *client) membersChanged(
 	ctx context.Context, o leanpb.OpType, change *memberChange, r kernel.Result, benign kernel.Refusal,

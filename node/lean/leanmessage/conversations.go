@@ -91,8 +91,8 @@ type outcome struct {
 	failed  []*leanpb.ErrorCommand
 }
 
-// outcomeOf splits users into successes and failures, and groups the failures by error code. The parameter benign is a
-// refusal that is treated as a success, such as "already a member" for an add.
+// outcomeOf splits users into successes and failures, and groups the failures by error code. The parameter `benign` is
+// a refusal that is treated as a success, such as "already a member" for an add.
 func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, benign kernel.Refusal) outcome {
 	var o outcome
 	byCode := map[int]*leanpb.ErrorCommand{}

@@ -14,7 +14,7 @@ import (
 // Logins records on which devices users are signed in. A login is the period from a user's sign-in on a device to their
 // sign-out, and can span many sessions.
 type Logins interface {
-	// RecordLogin records a sign-in. The parameter known is the user's current device list. If that list already
+	// RecordLogin records a sign-in. The parameter `known` is the user's current device list. If that list already
 	// contains the sign-in, nothing is recorded. If the user's shard refuses the sign-in, the result holds the refusal
 	// and the error is nil.
 	RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error)

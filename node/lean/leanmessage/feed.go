@@ -45,7 +45,7 @@ type followedLog struct {
 	reading bool           // a catch-up is reading missed entries, and will also read any that arrive meanwhile
 	goal    wire.Offset    // the offset that the catch-up must reach
 	last    *tail.Batch    // the batch that ended the subscription during the catch-up
-	unread  *pendingUnread // an unread count to push once the field upto reaches the count's offset
+	unread  *pendingUnread // an unread count to push once the field `upto` reaches the count's offset
 
 	ending bool // guarded by the feed's mu; the subscription ended during the catch-up
 }
@@ -199,7 +199,8 @@ func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 }
 
 // receiptTime returns the timestamp for a delivery or read receipt. Another member has moved their cursor to the
-// message numbered cursorSeq, at the time movedAt. The parameter asked identifies the message that the receipt is for.
+// message numbered cursorSeq, at the time movedAt. The parameter `asked` identifies the message that the receipt is
+// for.
 //
 // A client treats every message up to the returned time as delivered or read. Returning movedAt is therefore not always
 // safe: the message after the cursor might have been sent before movedAt, without having reached that member yet. So

@@ -42,7 +42,7 @@ type membershipTracker struct {
 	recent   []wire.ConversationID         // conversations that the client recently joined; guarded by mu
 	answered []membershipEvent             // each conversation's last event that the client got a reply for; guarded by mu
 	seen     []membershipEvent             // each conversation's last event seen in the user's log; guarded by mu
-	changed  chan struct{}                 // if not nil, closed at the next change to the field seen; guarded by mu
+	changed  chan struct{}                 // if not nil, closed at the next change to the field `seen`; guarded by mu
 	expires  map[wire.ConversationID]int64 // expiry times of temporary conversations, in milliseconds; guarded by mu
 }
 
@@ -166,7 +166,7 @@ func (m *membershipTracker) setExpiry(id wire.ConversationID, millis int64) {
 	}
 }
 
-// enqueue queues a membership entry. If the result start is true, the caller must start a goroutine to apply the
+// enqueue queues a membership entry. If the result `start` is true, the caller must start a goroutine to apply the
 // entries of that conversation. If the queue is full, ok is false.
 func (m *membershipTracker) enqueue(e *state.Entry) (start, ok bool) {
 	m.mu.Lock()

@@ -144,8 +144,8 @@ func (s *session) unreadQuery() *ask.SyncUnread {
 	return &ask.SyncUnread{Since: s.unreadSince}
 }
 
-// usableSince returns the time from which to report changes. The parameter since is the time up to which an SDK claims
-// to have seen changes. Normally that time is the result.
+// usableSince returns the time from which to report changes. The parameter `since` is the time up to which an SDK
+// claims to have seen changes. Normally that time is the result.
 //
 // If since is in the future, the result is 30 days ago instead. An SDK keeps a single time, which is the latest across
 // all its conversations. So one message with a future timestamp would hide the changes in all other conversations.

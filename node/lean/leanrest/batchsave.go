@@ -33,7 +33,7 @@ type batchSaver struct {
 	tempIDs      []string       // by subrequest: the client's temporary id for its object
 	firstRequest map[string]int // by temporary id: the index of the object's first subrequest
 	order        []int          // subrequest indexes in execution order, children first
-	scheduled    map[int]bool   // by subrequest: true once it has been added to the field order, false while its children are being scheduled
+	scheduled    map[int]bool   // by subrequest: false while its children are being scheduled, true once the subrequest is in s.order
 
 	responses map[string]any    // by temporary id: one json.RawMessage, or a map with the merged fields of several responses
 	ids       map[string]string // by temporary id: the id of the saved object

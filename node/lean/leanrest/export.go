@@ -24,7 +24,7 @@ func listSentMessages(q *request) (any, error) {
 	return q.exportMessages(from)
 }
 
-// exportMessages lists messages from all conversations. If the parameter from is set, it lists only that sender's
+// exportMessages lists messages from all conversations. If the parameter `from` is set, it lists only that sender's
 // messages.
 func (q *request) exportMessages(from wire.UserID) (any, error) {
 	if q.role != leansign.Master {

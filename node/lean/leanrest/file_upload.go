@@ -76,7 +76,7 @@ func storeFailed(err error) error {
 }
 
 // createPendingFile creates the stored object that describes a file, before the file's content has been uploaded. The
-// parameter until is the deadline for the upload.
+// parameter `until` is the deadline for the upload.
 func (q *request) createPendingFile(id string, f *fileSpec, content files.Content, until time.Time) (*data.Object, error) {
 	content.Until = until.UnixMilli()
 	if content.Bucket != "" {

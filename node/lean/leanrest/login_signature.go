@@ -65,7 +65,7 @@ func signedLogin(q *request, secret string, user wire.UserID, now int64) map[str
 	return map[string]any{"signature": leansign.Sign(secret, action, now, nonce), "timestamp": now, "nonce": nonce, "client_id": user}
 }
 
-// signatureTime returns the timestamp for a user's login signature. That is normally the parameter now.
+// signatureTime returns the timestamp for a user's login signature. That is normally the parameter `now`.
 //
 // However, a signature is invalid if it is older than the user's last sign-out. The shard leader that recorded the
 // sign-out might have a clock that is ahead of this node's, so the sign-out can be later than now. In that case

@@ -71,9 +71,9 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 		return n, err
 	}
 	userLog := a.UserSince
-	// The client takes the value of the parameter since from the last event that it saw. If that event was dated in the
-	// future, events that happened after it have earlier timestamps, and would be skipped. So the client must reload
-	// its conversations.
+	// The client takes the value of the parameter `since` from the last event that it saw. If that event was dated in
+	// the future, events that happened after it have earlier timestamps, and would be skipped. So the client must
+	// reload its conversations.
 	n.incomplete = userLog.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
 	memberships, err := frontend.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
 	if err != nil {

@@ -71,6 +71,7 @@ func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {
 	return a, nil
 }
 
+// Most returns the maximum number of push tokens in one request. This service accepts only one.
 func (*apns) Most() int { return 1 }
 
 func (a *apns) Close() {

@@ -64,6 +64,7 @@ func openFCM(credentials json.RawMessage, o *Options) (Service, error) {
 	return f, nil
 }
 
+// Most returns the maximum number of push tokens in one request. This service accepts only one.
 func (*fcm) Most() int { return 1 }
 func (f *fcm) Close()  { f.close() }
 

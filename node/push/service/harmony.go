@@ -73,6 +73,7 @@ func (s *harmony) sign(context.Context) (string, time.Duration, *Answer) {
 	return signed, time.Hour, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *harmony) Most() int { return vendorMaxTokens }
 func (s *harmony) Close()    { s.close() }
 

@@ -48,6 +48,7 @@ func openHonor(credentials json.RawMessage, o *Options) (Service, error) {
 	return s, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *honor) Most() int { return vendorMaxTokens }
 func (s *honor) Close()    { s.close() }
 

@@ -54,6 +54,7 @@ func openHuawei(credentials json.RawMessage, o *Options) (Service, error) {
 	return s, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *huawei) Most() int { return vendorMaxTokens }
 func (s *huawei) Close()    { s.close() }
 

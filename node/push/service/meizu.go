@@ -41,6 +41,7 @@ func openMeizu(credentials json.RawMessage, o *Options) (Service, error) {
 	return &meizu{meizuCredentials: c, httpClient: o.newHTTPClient(), to: o.base("meizu", "https://server-api-push.meizu.com") + "/garcia/api/server/push/varnished/pushByPushId"}, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *meizu) Most() int { return meizuTokens }
 func (s *meizu) Close()    { s.close() }
 

@@ -97,6 +97,7 @@ func (s *oppo) authenticate(ctx context.Context, to string) (string, time.Durati
 	return "", 0, a.asLoginFailure()
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *oppo) Most() int { return vendorMaxTokens }
 func (s *oppo) Close()    { s.close() }
 

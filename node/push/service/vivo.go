@@ -77,6 +77,7 @@ func (s *vivo) authenticate(ctx context.Context) (string, time.Duration, *Answer
 	return "", 0, a.asLoginFailure()
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *vivo) Most() int { return vendorMaxTokens }
 func (s *vivo) Close()    { s.close() }
 
@@ -119,14 +120,14 @@ func (s *vivo) sendList(ctx context.Context, token string, message map[string]an
 	if err != nil {
 		return repeatAnswer(len(tokens), unanswered(err)), false
 	}
-	kept, a := readVivo(r, s.wall())
-	if a.Outcome == Sent && kept.Task == "" {
+	stored, a := readVivo(r, s.wall())
+	if a.Outcome == Sent && stored.Task == "" {
 		a.Outcome, a.Detail = Wait, "the service gave the message no taskId"
 	}
 	if a.Outcome != Sent {
 		return requestAnswers(len(tokens), a), a.Code == vivoUnauthorized
 	}
-	return s.send(ctx, "/message/pushToList", token, map[string]any{"regIds": tokenValues(tokens), "taskId": kept.Task}, tokens)
+	return s.send(ctx, "/message/pushToList", token, map[string]any{"regIds": tokenValues(tokens), "taskId": stored.Task}, tokens)
 }
 
 func (s *vivo) send(ctx context.Context, path, token string, message map[string]any, tokens []Token) ([]Answer, bool) {

@@ -85,6 +85,7 @@ func openWebhook(credentials json.RawMessage, o *Options) (Service, error) {
 	return w, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (*webhook) Most() int { return webhookMaxTokens }
 func (w *webhook) Close()  { w.close() }
 

@@ -64,6 +64,7 @@ func isValidContact(contact string) bool {
 	return err == nil && u.Scheme == "https" && u.Hostname() != "" && u.Hostname() != "localhost"
 }
 
+// Most returns the maximum number of push tokens in one request. This service accepts only one.
 func (*webpush) Most() int { return 1 }
 func (w *webpush) Close()  { w.close() }
 

@@ -75,6 +75,7 @@ func openXiaomi(credentials json.RawMessage, o *Options) (Service, error) {
 	return &xiaomi{xiaomiCredentials: c, httpClient: o.newHTTPClient(), to: o.base("xiaomi", "https://"+host) + "/v3/message/regid"}, nil
 }
 
+// Most returns the maximum number of push tokens in one request.
 func (s *xiaomi) Most() int { return vendorMaxTokens }
 func (s *xiaomi) Close()    { s.close() }
 

@@ -117,8 +117,8 @@ func (r *Recorder) Refuse(q *Request, status string) {
 	r.end(e, &e.data.Refused, status)
 }
 
-// count adds a request to a new or an existing entry, and returns that entry. The result stored is true if the entry is
-// already stored, so that the request need not wait.
+// count adds a request to a new or an existing entry, and returns that entry. The result `stored` is true if the entry
+// is already stored, so that the request need not wait.
 func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 	request, p, now := q.toEntry(r.opts.Self), q.policy(), r.opts.Wall.Millis()
 	if r.opts.Edge { // from an edge node, the shard rejects entries of the more privileged categories, and a rejected entry would block all later ones

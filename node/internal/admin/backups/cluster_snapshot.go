@@ -88,7 +88,7 @@ func (s *Source) Copy(ctx context.Context, previous []backup.Shard) (io.ReadClos
 }
 
 // open makes the leaders of all shards open views that are consistent with each other. It then queues the catalog,
-// which describes the backup, as the first frame of snap. The parameter previous holds the Raft log positions of the
+// which describes the backup, as the first frame of snap. The parameter `previous` holds the Raft log positions of the
 // previous backup.
 func (s *Source) open(ctx context.Context, snap *snapshot, previous []backup.Shard) error {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)

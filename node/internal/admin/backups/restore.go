@@ -39,7 +39,7 @@ type MemberReplayer interface {
 // Restorer restores an app, or one conversation, from a backup. During a restore, a cluster setting
 // names the backup, so any node can take the next step.
 type Restorer struct {
-	// AdaptSettings converts an app's backed-up settings for this release. The parameter saved is the time of the
+	// AdaptSettings converts an app's backed-up settings for this release. The parameter `saved` is the time of the
 	// backup, or zero if that is unknown.
 	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
 	// MarkCopy records that an app is a copy of an app in another cluster. The other cluster still owns those files of

@@ -80,7 +80,7 @@ func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (vie
 	return view, err
 }
 
-// sendShard first sends the Raft log entries whose index is greater than the parameter after, as far as the log still
+// sendShard first sends the Raft log entries whose index is greater than the parameter `after`, as far as the log still
 // has them. It then sends the rows of the view. The last frame says whether the entries are complete.
 func sendShard(r *replicas.Replica, view *kernel.View, after uint64, out *frameWriter) (err error) {
 	complete := false

@@ -46,7 +46,7 @@ func (e *examination) checkTimeConfirmed() {
 
 func formatMinute(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }
 
-// formatOffset describes a signed duration, such as "365 days ahead". The parameters positive and negative are the
+// formatOffset describes a signed duration, such as "365 days ahead". The parameters `positive` and `negative` are the
 // words for the two directions.
 func formatOffset(d time.Duration, positive, negative string) string {
 	const day = 24 * time.Hour

@@ -145,7 +145,7 @@ func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
 }
 
 // purgeAll purges the nodes one at a time, because a purge uses much of a disk's bandwidth. It returns the nodes that
-// succeeded. The parameter swept is the time of the sweep. Uploaded files that were stored after that time are kept.
+// succeeded. The parameter `swept` is the time of the sweep. Uploaded files that were stored after that time are kept.
 func (e *Eraser) purgeAll(ctx context.Context, sweeps []Sweep, swept time.Time) (purged []wire.NodeID, _ error) {
 	for i := range sweeps {
 		sweeps[i].Shared, sweeps[i].Tombstones = nil, nil

@@ -52,8 +52,8 @@ type Exporter struct {
 	Files   files.Store
 }
 
-// Page returns one page of a user's export. The parameter after is the cursor from the previous page, or empty for the
-// first page.
+// Page returns one page of a user's export. The parameter `after` is the cursor from the previous page, or empty for
+// the first page.
 func (x *Exporter) Page(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error) {
 	at, err := parseCursor(user, after)
 	if err != nil {

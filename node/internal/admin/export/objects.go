@@ -74,7 +74,7 @@ func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item It
 }
 
 // fileItem returns an item with the name of the file object d, and with the location of the file's content. The
-// parameter former is set if d is the state that the file had before an import.
+// parameter `former` is set if d is the state that the file had before an import.
 func fileItem(app wire.AppID, d *document.Document, former *undo.Record) (item Item) {
 	content, ok := files.ContentOf(d.Column(files.ColumnContent))
 	if former != nil {

@@ -75,7 +75,7 @@ func Answer(st *state.State, h query.Header, q Request) (out Response, _ error) 
 }
 
 // describeRow returns the export record of a row, or nil if the row is not exported in this section. For a file, the
-// result item has the location of the file's content.
+// result `item` has the location of the file's content.
 func describeRow(user *state.Erasure, related kernel.Reader, section string, row state.Row) (item Item, _ record.Record, _ error) {
 	r := user.Export(related, row.Key, row.Value)
 	if r == nil {

@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// Divergence compares one replica, given as the parameter own, with the other replicas of its shard. It compares their
-// checkpoints. Checkpoints are recent values of the chain, which is a running hash of everything that a replica has
-// written.
+// Divergence compares one replica, given as the parameter `own`, with the other replicas of its shard. It compares
+// their checkpoints. Checkpoints are recent values of the chain, which is a running hash of everything that a replica
+// has written.
 //
 // Divergence counts the replicas that disagree with the given replica, and the replicas that agree with it. The given
 // replica counts as agreeing with itself. If the disagreeing side is at least as large as the agreeing side, Divergence

@@ -109,7 +109,7 @@ func (g *shardGroup) add(id wire.ShardID, missing []wire.NodeID) {
 	g.ids, g.missing = append(g.ids, id), append(g.missing, missing...)
 }
 
-// describe returns a sentence about the group's shards, or "" if it has none. The parameters singular and plural
+// describe returns a sentence about the group's shards, or "" if it has none. The parameters `singular` and `plural`
 // describe the fault for one shard and for several.
 func (g *shardGroup) describe(r *roster, singular, plural string) string {
 	if len(g.ids) == 0 {

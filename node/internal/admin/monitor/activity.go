@@ -106,7 +106,7 @@ func (h *Activity) Samples(name string) []adminapi.Sample {
 }
 
 // MergeActivity combines the samples of several nodes. It leaves out a step that ended less than a second before the
-// time in the parameter now, because some nodes might not have recorded that step yet.
+// time in the parameter `now`, because some nodes might not have recorded that step yet.
 func MergeActivity(nodes [][]adminapi.Sample, now time.Time) []adminapi.Sample {
 	add := func(a, b adminapi.Timing) adminapi.Timing {
 		return adminapi.Timing{PerSecond: a.PerSecond + b.PerSecond, P50: max(a.P50, b.P50), P99: max(a.P99, b.P99)}

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// CollectDisk writes the metrics of the node's disk. The parameter quarantined is the number of directories of old data
-// that the node has set aside.
+// CollectDisk writes the metrics of the node's disk. The parameter `quarantined` is the number of directories of old
+// data that the node has set aside.
 func CollectDisk(v *metrics.Values, guard *disk.Guard, slow bool, quarantined int) {
 	v.Gauge("disk_free_bytes", "Free space on the disk of the data directory.", float64(guard.Free()))
 	v.Gauge("disk_size_bytes", "Size of the disk of the data directory.", float64(guard.Size()))
@@ -18,8 +18,8 @@ func CollectDisk(v *metrics.Values, guard *disk.Guard, slow bool, quarantined in
 	v.Gauge("stores_put_aside", "Directories that were set aside because their data were corrupt or declared lost.", float64(quarantined))
 }
 
-// CollectReclaimable writes how much disk space deleted data still uses. The parameter held is the size of the Raft log
-// entries that are kept until the next backup.
+// CollectReclaimable writes how much disk space deleted data still uses. The parameter `held` is the size of the Raft
+// log entries that are kept until the next backup.
 func CollectReclaimable(v *metrics.Values, reclaimable, held uint64) {
 	v.Gauge("disk_reclaimable_bytes", "Estimated disk space that deleted rows and Raft log entries still use.", float64(reclaimable))
 	v.Gauge("disk_held_for_backup_bytes", "Estimated Raft log that will be freed after the next backup.", float64(held))

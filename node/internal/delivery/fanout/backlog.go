@@ -145,7 +145,7 @@ func (b *backlog) hasScanSpaceLocked() bool {
 	return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2
 }
 
-// addScanned queues a page of scanned marks. For the last page of a scan, the parameter repaired is the loss count at
+// addScanned queues a page of scanned marks. For the last page of a scan, the parameter `repaired` is the loss count at
 // the start of that scan. For other pages it is 0.
 func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.mu.Lock()

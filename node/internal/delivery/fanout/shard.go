@@ -30,7 +30,7 @@ type term struct {
 	recent  recent   // updates for the shard's users
 
 	scanned   chan struct{} // closed when the changes that earlier leaders left unstored are published
-	recovered chan struct{} // closed when the field recent has the updates that were sent to earlier leaders
+	recovered chan struct{} // closed when the field `recent` has the updates that were sent to earlier leaders
 	ended     chan struct{}
 }
 

@@ -41,7 +41,7 @@ func kindOf(re *syntax.Regexp) (kind string, number int) {
 	return kind, number
 }
 
-// backtracks reports whether a node needs the backtracking matcher. The parameter last means that the node ends the
+// backtracks reports whether a node needs the backtracking matcher. The parameter `last` means that the node ends the
 // expression. PCRE's $ also matches before a final newline, without consuming that newline, which normally needs the
 // backtracking matcher. A $ that ends the expression is an exception: nothing has to match after it, so the [NFA] can
 // simply consume the newline.

@@ -104,7 +104,7 @@ type nfaRun struct {
 }
 
 // step visits each reachable state once, and consumes the first character of rest. The parameter assertions is the set
-// of zero-width assertions that are true before that character. The result size is the character's length in bytes,
+// of zero-width assertions that are true before that character. The result `size` is the character's length in bytes,
 // which is 0 at the end of the text.
 func (r *nfaRun) step(rest string, assertions uint32) (size int, matched bool) {
 	char, size := utf8.DecodeRuneInString(rest)

@@ -58,7 +58,7 @@ func (p *reporter) report(r Report) {
 	}
 }
 
-// isDueAfter reports whether r should be sent to a node. The parameter last is the previous report that was sent to
+// isDueAfter reports whether r should be sent to a node. The parameter `last` is the previous report that was sent to
 // that node.
 func (r timedReport) isDueAfter(last timedReport) bool {
 	change := max(r.Clients-last.Clients, last.Clients-r.Clients)

@@ -16,9 +16,14 @@ const (
 )
 
 // Handler sets a request's RemoteAddr and Host from its X-Forwarded headers, if the request comes from a trusted proxy.
-// On other requests it discards those headers. In both cases, the next handler finds only the client's address in
-// X-Forwarded-For. That header is absent if a trusted proxy did not send it. If the headers are malformed, Handler
-// calls the function refuse to respond.
+// If those headers are malformed, Handler calls `refuse` to respond. On a request from any other peer, Handler discards
+// the X-Forwarded headers that the peer sent.
+//
+// The X-Forwarded-For header that the next handler receives depends on the peer:
+//
+//   - If a trusted proxy sent the header, it is reduced to the client's address.
+//   - If a trusted proxy did not send the header, it stays absent.
+//   - If the peer is not a trusted proxy, the header is set to the peer's own address.
 //
 // If no address is trusted, Handler changes nothing, for compatibility with existing deployments.
 func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {

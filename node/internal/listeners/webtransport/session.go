@@ -82,7 +82,7 @@ type stream struct {
 	*wt.Stream
 
 	ahead [1]byte
-	held  bool // the field ahead holds a byte that Read has not returned yet
+	held  bool // the field `ahead` holds a byte that Read has not returned yet
 }
 
 func (s *stream) Peek(p []byte) (int, error) {

@@ -16,9 +16,10 @@ func (s *Service) AsUpload(app wire.AppID, user wire.UserID, work func() error) 
 	return s.uploads.run(appUser{app, user}, maxUploadsPerUser, work)
 }
 
-// Copy copies a file, and returns the message element that refers to the copy. The parameter from identifies the user,
-// who must be allowed to read the file. The parameter target is the command that creates the copy. If the deadline
-// passes, Copy finishes its current step, and returns a nil element without an error. The next call resumes the work.
+// Copy copies a file, and returns the message element that refers to the copy. The parameter `from` identifies the
+// user, who must be allowed to read the file. The parameter target is the command that creates the copy. If the
+// deadline passes, Copy finishes its current step, and returns a nil element without an error. The next call resumes
+// the work.
 //
 // The copy does not share the original's blobs, which hold a file's content in the file store. Sharing is impossible
 // because a blob's location and lifetime are tied to the one file row that names the blob.

@@ -82,7 +82,7 @@ type News struct {
 	Handed wire.Seq
 }
 
-// OpenBroadcasts returns the broadcasts that a user has missed. The parameter now is the time of the sign-in, in Unix
+// OpenBroadcasts returns the broadcasts that a user has missed. The parameter `now` is the time of the sign-in, in Unix
 // milliseconds. If the app has sent any broadcast, the user's first call stores their starting position.
 func OpenBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.UserID, now int64) (News, error) {
 	q := &ask.Broadcasts{ValidAt: now, Limit: maxMissedBroadcasts}

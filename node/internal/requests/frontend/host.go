@@ -38,9 +38,10 @@ type Apps interface {
 	// App returns an app, or false if it does not exist. If the app is missing from the node's table, App queries the
 	// meta group first.
 	App(ctx context.Context, id wire.AppID) (cluster.App, bool, error)
-	// Newer checks whether an app's keys have changed. The parameter known is the app as the caller last read it. If
+	// Newer checks whether an app's keys have changed. The parameter `known` is the app as the caller last read it. If
 	// the keys have changed, Newer returns the current app and true. Call it when a client's credential, the parameter
-	// shown, matches none of the keys in known. It queries the meta group once for each such credential. See [TryKeys].
+	// `shown`, matches none of the keys in known. It queries the meta group once for each such credential. See
+	// [TryKeys].
 	Newer(ctx context.Context, known cluster.App, shown string) (cluster.App, bool, error)
 	// Gates returns the interceptors that an app's messages pass before they are stored, or nil if it has none.
 	Gates(id wire.AppID) *gate.Line

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// TryKeys verifies a client's credential, the parameter shown, which is a key or a signature. It calls the function try
-// with an app's keys. If no key matches, it calls try once more with the app's latest keys, because a new key takes a
-// moment to reach every node. It returns the app with the keys that were tried last. If the latest keys cannot be
+// TryKeys verifies a client's credential, the parameter `shown`, which is a key or a signature. It calls the function
+// try with an app's keys. If no key matches, it calls try once more with the app's latest keys, because a new key takes
+// a moment to reach every node. It returns the app with the keys that were tried last. If the latest keys cannot be
 // fetched, the error is "unavailable" and not a refusal.
 func TryKeys(ctx context.Context, apps Apps, app cluster.App, shown string, try func(auth.Keys) error) (cluster.App, error) {
 	err := try(auth.KeysOf(&app))

@@ -40,9 +40,12 @@ type SentToUsers struct {
 	Refused []kernel.UserResult
 }
 
-// SendToUsers sends a service's message to each user's thread with the service. The users need not be subscribers. The
-// header must be the app's own. A retry is safe only if the header has an idempotency key. The retry then sends only to
-// the users who do not have the message yet.
+// SendToUsers sends a message from a service to several users. Each user receives it in their thread, which is their
+// private conversation with the service. The users need not subscribe to the service. The command header h must name
+// the app itself as the caller, so h.Actor must be empty.
+//
+// Retrying a call is safe only if h.Token holds an idempotency key. With the same key, the retry sends the message only
+// to the users who do not have it yet.
 func SendToUsers(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, users []wire.UserID, send state.SendMessage) (SentToUsers, error) { //nolint:revive // what is sent, by whom, as what, to whom
 	if len(users) == 0 || len(users) > MaxToUsers {
 		return SentToUsers{}, wire.Errorf(wire.CodeLimit, "message.send", "%d users, expected 1 to %d", len(users), MaxToUsers)

@@ -116,7 +116,7 @@ func (r *Registry) rebuild(table *cluster.Table) *snapshot {
 	return next
 }
 
-// build creates an app's interceptors. The parameter previous is the chain that the new one replaces, or nil.
+// build creates an app's interceptors. The parameter `previous` is the chain that the new one replaces, or nil.
 func (r *Registry) build(source cluster.App, previous *gate.Line) App {
 	s := appsettings.Parse(source.Settings)
 	app := App{

@@ -28,6 +28,8 @@ func prepareSchedule(c *call) {
 	}
 }
 
+// scheduleMessage builds the command that creates or changes a scheduled message. If the request has no message, the
+// command leaves the content of the scheduled message unchanged.
 func scheduleMessage(c *call) kernel.Command {
 	r := c.req.GetScheduleMessage()
 	command := &state.Schedule{Conversation: c.Conversation(r.GetConversation()), ID: r.GetScheduledId(), At: r.GetSendMillis()}
@@ -42,12 +44,17 @@ func scheduleMessage(c *call) kernel.Command {
 	return command
 }
 
+// scheduledMessage builds the response to schedule_message: the id of the scheduled message, and the time when it is
+// due.
 func scheduledMessage(_ *pb.Request, r kernel.Result) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Scheduled{Scheduled: &pb.Scheduled{ScheduledId: r.Count, SendMillis: r.Timestamp}}}
 }
 
-// describeSchedule presents a scheduled message to the app's interceptors as a send. It adds the quoted text to
-// act.Names, the strings that word lists filter. Kind 0 makes a request skip the interceptors.
+// describeSchedule fills in act so that the app's interceptors check a scheduled message like an ordinary send. It puts
+// the text that the message quotes into act.Names, because word lists filter the strings in that field.
+//
+// If the request has no message, there is nothing to check. describeSchedule then sets act.Kind to 0, which makes the
+// request skip the interceptors.
 func describeSchedule(act *gate.Act, req *pb.Request) {
 	m := req.GetScheduleMessage().GetMessage()
 	if m == nil {

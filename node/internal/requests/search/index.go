@@ -210,8 +210,8 @@ func (x *Index) find(key conversationKey, seq wire.Seq, reloads uint64) *list.El
 	return nil
 }
 
-// put adds a block to the index. The parameter applied is the Raft index at which the block was read. put does nothing
-// if the block's messages might have changed since then.
+// put adds a block to the index. The parameter `applied` is the Raft index at which the block was read. put does
+// nothing if the block's messages might have changed since then.
 func (x *Index) put(key conversationKey, b *block, applied uint64) {
 	c := x.cache
 	c.mu.Lock()

@@ -24,9 +24,10 @@ const (
 	byteWork    = 60 * time.Nanosecond
 	opaqueWork  = time.Nanosecond // for a byte of a stored filter, or of a body that is not text
 
-	// conversationWork is extra budget for each conversation. The search cursor is a time, which falls inside one block
-	// of every conversation. The cursor hardly advances until all those blocks are read, so the budget must cover one
-	// block for each conversation.
+	// conversationWork is extra budget for each conversation. A search reads messages in blocks (runs of consecutive
+	// messages of one conversation). It merges the blocks of all conversations, newest first, and returns a cursor: the
+	// time at which it stopped. In every conversation, one block can span that time. The next search must read all
+	// those blocks before the cursor can advance much, so the budget must cover one block for each conversation.
 	conversationWork = 200 * time.Microsecond
 )
 
@@ -52,6 +53,7 @@ type remainder struct {
 	newest position // no remaining message is newer
 	hit    bool     // the scan has found a message in the conversation
 	cold   bool     // the scan has needed a block of the conversation that was not in memory
+	// stored holds the Bloom filters that the scan has read ahead from the store, and has not used yet.
 	stored readAhead
 }
 
@@ -71,7 +73,8 @@ func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
 func (r *remainder) empty() bool { return r.newest.Seq < r.first }
 
 // mustRead reports whether a block must be read regardless of the query. That is so if the block begins before the
-// searched range, or has a targeted message that the reader is allowed to see.
+// searched range, or has a targeted message that the reader is allowed to see. A targeted message is addressed to only
+// some members of the conversation.
 //
 // The decision to read a block must not depend on the words of messages that are hidden from the reader. Reading a
 // block uses up work budget, which affects where the search stops. The returned cursor would then reveal whether the
@@ -103,8 +106,10 @@ type scan struct {
 	work  time.Duration // the remaining budget
 	cold  int           // conversations with a block that was not in memory
 
-	loaded  atomic.Int64 // stored filters that the scan has read
-	standby bool         // the scan only warms the cache, so its blocks are marked as not used yet
+	loaded atomic.Int64 // stored filters that the scan has read
+	// standby is true if the scan only preloads the cache for later searches (see [Index.Warm]). The cache limits how
+	// far such preloaded blocks can displace blocks that searches have used: see standbyShare.
+	standby bool
 
 	termTokens   []termGrams
 	senderTokens []token

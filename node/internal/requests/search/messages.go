@@ -119,8 +119,8 @@ type part struct {
 	next position // where the search of their messages continues
 }
 
-// round searches each part once, and adds the hits to the page in the parameter found. It returns the parts with their
-// next positions. After a shard split it returns more parts than it was given.
+// round searches each part once, and adds the hits to the page in the parameter `found`. It returns the parts with
+// their next positions. After a shard split it returns more parts than it was given.
 func (c Client) round(ctx context.Context, open []part, q messageQuery, strict bool, found *page) (rest []part, err error) {
 	groups := make([][]wire.ConversationID, len(open))
 	for i, p := range open {

@@ -70,7 +70,7 @@ func (w *WorkingSet) Clock() uint64 {
 	return w.clock
 }
 
-// record adds the ranges that a search on this replica has loaded. The parameter index is the Raft index at which the
+// record adds the ranges that a search on this replica has loaded. The parameter `index` is the Raft index at which the
 // search ran.
 func (w *WorkingSet) record(all []searched, index uint64) {
 	w.mu.Lock()

@@ -95,7 +95,7 @@ func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wi
 }
 
 // replayPage reads the next page of memberships from the shard that owns slot, replays them, and returns them. The
-// parameter after is the last membership of the previous page.
+// parameter `after` is the last membership of the previous page.
 func (r *Replayer) replayPage(ctx context.Context, app wire.AppID, slot wire.Slot, after state.Joined) ([]state.Joined, error) {
 	queryCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

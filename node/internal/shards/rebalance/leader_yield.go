@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// yieldInterval is how often a node checks whether it leads with a slow disk or a skewed clock. The check must be
-// repeated, because such a node still stands for election: it might be the only node that can win.
+// yieldInterval is how often a node checks whether it leads a Raft group while it has a slow disk or a skewed clock.
+// Giving up leadership once is not enough, because the node can be elected again. Such a node still stands for
+// election, since it might be the only node that can win.
 const yieldInterval = 500 * time.Millisecond
 
 // penalty measures how unsuitable a node is as a leader. The result is 0 for a healthy node. A full disk gets the

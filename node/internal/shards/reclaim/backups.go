@@ -72,7 +72,7 @@ func (n *progress) merge(updates Backups) {
 	}
 }
 
-// neededFrom returns the lowest index of a shard's Raft log that backups still need. The parameter first is the log's
+// neededFrom returns the lowest index of a shard's Raft log that backups still need. The parameter `first` is the log's
 // first index. A backup is ignored if the log has already been truncated past its position.
 func (n *progress) neededFrom(life cluster.Life, first uint64) uint64 {
 	reaches := func(index uint64) bool { return index > 0 && index+1 >= first }
@@ -97,9 +97,9 @@ func (r *Reclaimer) BackupBegun(ctx context.Context, catalog *backup.Catalog) {
 	r.announce(ctx, Backups{catalog.Time.UnixNano(): b})
 }
 
-// BackupStored records that a backup is complete. The parameter at is the time of that backup. The parameter previous
-// is the time of the previous backup in the same location, or zero. The log entries that were kept since the previous
-// backup are released.
+// BackupStored records that a backup is complete. The parameter `at` is the time of that backup. The parameter
+// `previous` is the time of the previous backup in the same location, or zero. The log entries that were kept since the
+// previous backup are released.
 func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
 	updates := Backups{}
 	if !previous.IsZero() {

@@ -24,8 +24,8 @@ import (
 type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
 // open opens one replica from the ledger, which is the node's durable list of its replicas. The function prepare can be
-// nil. The parameter ended holds the replicas that were just closed. After a split or merge, those replicas include the
-// new replica's parents.
+// nil. The parameter `ended` holds the replicas that were just closed. After a split or merge, those replicas include
+// the new replica's parents.
 func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
 	stores, logger := storesOf(s.storage), s.opts.Logger
 	r := &Replica{

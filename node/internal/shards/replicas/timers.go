@@ -115,7 +115,7 @@ func onlyCleansUp(timers []kernel.Timer) bool {
 	})
 }
 
-// dueSweep is a Sweep command. The field more is true if further cleanup timers may be due.
+// dueSweep is a Sweep command. The field `more` is true if further cleanup timers may be due.
 type dueSweep struct {
 	*kernel.Sweep
 	more bool

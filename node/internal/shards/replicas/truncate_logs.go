@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// TruncateLogs deletes old entries from the replicas' Raft logs. The parameter before maps each shard to an index, and
-// the entries below that index are deleted. The shard's replica must have applied that index. Without this call,
+// TruncateLogs deletes old entries from the replicas' Raft logs. The parameter `before` maps each shard to an index,
+// and the entries below that index are deleted. The shard's replica must have applied that index. Without this call,
 // replicas keep such entries for followers that lag.
 func (s *Set) TruncateLogs(ctx context.Context, before map[cluster.Life]uint64) error {
 	return tasks.All(s.All(), func(_ int, r *Replica) error { // concurrently, to share a flush

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// Describe returns the description of a change for the admin API. The parameter deletes says how much data the change
+// Describe returns the description of a change for the admin API. The parameter `deletes` says how much data the change
 // will delete. It is nil if that was not counted.
 func (c Change) Describe(now time.Time, deletes *adminapi.Deletes) adminapi.Shortening {
 	s := adminapi.Shortening{Setting: c.Setting, Previous: c.previousValue(), Deletes: deletes}

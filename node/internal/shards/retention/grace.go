@@ -52,9 +52,9 @@ func Pending(settings map[string]string, now time.Time) (all []Change) {
 	return all
 }
 
-// Restart adapts the settings of an app that is restored from a backup. The parameter saved is the time of the backup.
-// Restart starts a new grace period for each change that was pending at that time, because the change might have been
-// undone after the backup.
+// Restart adapts the settings of an app that is restored from a backup. The parameter `saved` is the time of the
+// backup. Restart starts a new grace period for each change that was pending at that time, because the change might
+// have been undone after the backup.
 func Restart(settings map[string]string, saved, now time.Time) map[string]string {
 	next, effective := maps.Clone(settings), now.Add(appsettings.Parse(settings).RetentionGrace)
 	for _, c := range Pending(settings, saved) {

@@ -14,7 +14,7 @@ import (
 const settingLastScrub = "scrub.last"
 
 // RunSchedule runs a scrub at the interval in the cluster's settings, until ctx is done. It does so only while this
-// node leads the Raft group that holds the cluster's metadata. The parameter started is the time at which the node
+// node leads the Raft group that holds the cluster's metadata. The parameter `started` is the time at which the node
 // started.
 func (s *Scrubber) RunSchedule(ctx context.Context, wall clock.Wall, started time.Time) error {
 	for clock.Sleep(ctx, time.Minute) == nil {

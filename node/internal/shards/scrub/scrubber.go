@@ -43,7 +43,7 @@ type Scrubber struct {
 	logger *slog.Logger
 }
 
-// NewScrubber returns a scrubber. The parameter local is this node's own [Server].
+// NewScrubber returns a scrubber. The parameter `local` is this node's own [Server].
 func NewScrubber(local *Server, meta *cluster.Meta, router *route.Router, peers *mux.Mux, logger *slog.Logger) *Scrubber {
 	return &Scrubber{local: local, meta: meta, router: router, peers: peers, logger: logger}
 }

@@ -18,7 +18,7 @@ const (
 )
 
 // Admit blocks until the node is allowed to open the data in its directory. Until then, Admit writes nothing to the
-// directory that a later start could mistake for the node's data. If an error arrives on the parameter failed, Admit
+// directory that a later start could mistake for the node's data. If an error arrives on the parameter `failed`, Admit
 // stops waiting and returns that error.
 func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 	if err := c.validateLostNodes(); err != nil {
