@@ -24,7 +24,7 @@ type pipeline struct {
 	slots chan struct{}          // a semaphore that limits the appends in flight to Options.MaxInFlight
 	done  chan raft.AppendFuture // completed appends; its capacity exceeds Options.MaxInFlight
 	ended chan struct{}          // closed when the pipeline ends
-	spare spareState
+	spare spareState             // used while the follower is spare, which means that the quorum does not need it; see lagging_follower.go
 	mu    struct {
 		sync.Mutex
 		flying []*appendFuture // in the order of sending
@@ -46,7 +46,7 @@ type appendFuture struct {
 	// Guarded by the pipeline's lock:
 	id    uint64
 	sent  time.Time // the latest transmission
-	round time.Time // when the current ID was assigned; an ID is replaced after Options.Round
+	round time.Time // when id was assigned; a retransmission gets a new id if the current id is at least Options.Round old
 }
 
 var _ raft.AppendPipeline = (*pipeline)(nil)

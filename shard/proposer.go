@@ -58,7 +58,7 @@ type proposer struct {
 	free    chan *batch   // batches for reuse
 
 	timer      *time.Timer // wakes the proposing goroutine when background commands are due
-	stamp      int64       // last timestamp proposed below kernel.RewindLevel; owned by run
+	stamp      int64       // timestamp of the last proposed entry; used only while the format level is below kernel.RewindLevel; owned by run
 	transferAt time.Time   // when a leadership transfer began to block Raft; owned by deliverResults
 	counters   counters
 }
@@ -350,10 +350,12 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 	return nil, ErrUncertain
 }
 
-// rejection returns the error for an entry that Raft did not accept. If the entry raced with the start of a leadership
-// transfer, the entry's commands get a NotLeaderError. The commands that are queued behind the entry get that error
-// too. With a different error for the entry, those queued commands would reach the new leader before the entry's
-// commands.
+// rejection returns the error for the commands of an entry that Raft did not accept.
+//
+// If the entry raced with the start of a leadership transfer, the error is a NotLeaderError, which redirects the
+// commands to the new leader. This preserves the order of commands. The later commands, which are still queued, are
+// redirected with a NotLeaderError too. If the entry's commands got ErrOverloaded instead, the later commands would
+// reach the new leader first.
 func (p *proposer) rejection() error {
 	p.mu.Lock()
 	held := p.mu.held > 0

@@ -59,7 +59,7 @@ type retryTarget struct {
 	health      *health // the backoffs of the device's push service
 	tries       int
 	next        time.Time // the earliest time of the next attempt
-	failedAgain bool      // it has failed since its last attempt began
+	failedAgain bool      // set when a send to the device fails, and cleared when the next attempt begins; if set, [retryQueue.end] keeps the device queued
 }
 
 // laneOf returns the key of a notification's lane. That is the notification's key without the offset.
@@ -94,7 +94,10 @@ func (q *retryQueue) add(e *job, d *device, h *health) (created *retryLane, drop
 	it.job.hook = e.hook
 	if it.waiting[d.row.ID] == nil {
 		it.waiting[d.row.ID] = &retryTarget{}
-		if !e.queuedAt.IsZero() { // a retry has failed after its target was removed, so the count of tries is lost; derive the backoff from the time since the job was first queued
+		// If queuedAt is set, the job is a retry that has failed, but the device's earlier retryTarget has been
+		// removed. The count of tries, which normally determines the backoff, was lost with that retryTarget. So the
+		// backoff is instead the time since the job was first queued, up to maxRetryBackoff.
+		if !e.queuedAt.IsZero() {
 			it.waiting[d.row.ID].next = time.Now().Add(min(time.Since(e.queuedAt), maxRetryBackoff))
 		}
 		q.addSize(lane, it, 1)

@@ -13,13 +13,22 @@ import (
 
 // The tables of documents. Package kernel describes the key layout: each key has a slot, a table, an app and a root.
 // The root names the row's owner. In tableDocument the root is the class (the document's collection). In the other
-// tables the root is [Key.Root] or [Value.Root]. Each comment below shows the rest of the key, and then the value.
+// tables the root is [Key.Root] or [Value.Root]. In each comment below, "Key" is the part of the key after the root.
 const (
-	tableDocument    byte = 0x30 // | id |                        the document
-	tableValue       byte = 0x31 // the holder of a unique value
-	tableVoid        byte = 0x32 // | number (8 bytes) | marks a [Claim] as void: the document must never use that claim
-	tableToken       byte = 0x33 // | instance (16 bytes) | n mod 256 (1 byte) | result of a client instance's nth command
-	tableRandomToken byte = 0x34 // | half day (4 bytes) | token | result for a random idempotency key
+	// tableDocument holds the documents. Key: the document's ID. Value: the document.
+	tableDocument byte = 0x30
+	// tableValue has one row for each claimed unique value. Key: empty. Value: the ID of the document that holds the
+	// unique value, with the number and time of the claim.
+	tableValue byte = 0x31
+	// tableVoid marks a [Claim] as void: the document must never use that claim. Key: the claim's number (8 bytes).
+	// Value: only a version byte.
+	tableVoid byte = 0x32
+	// tableToken holds results for retries of a client instance's numbered commands. Key: the instance (16 bytes), then
+	// the command's number modulo 256 (1 byte). Value: the command's result.
+	tableToken byte = 0x33
+	// tableRandomToken holds results for retries of commands that have a random idempotency key. Key: the number of the
+	// half day in which the command ran (4 bytes), then the idempotency key. Value: the command's result.
+	tableRandomToken byte = 0x34
 )
 
 // timerVoid deletes the row of a void claim once it is no longer needed.

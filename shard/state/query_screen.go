@@ -15,8 +15,8 @@ import (
 // LeanCloud's format cannot represent a policy, or the audience of a message. An export must not give anybody access
 // that they do not have in this cluster. So these rules apply:
 //
-//   - A conversation passes only if importing the export would give the conversation a policy that permits no more than
-//     its current policy.
+//   - An import of the exported data gives each conversation a new policy. A conversation passes only if its current
+//     policy already permits everything that the new policy would permit.
 //   - A message passes only if all members can read it.
 //   - A subject is withheld if it has a policy field, feature or message trait that this file does not handle.
 //     TestScreenKnows lists the fields, features and traits that were reviewed.
@@ -45,16 +45,19 @@ func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, s
 // screen fills in the verdicts at the given indexes. The subjects at those indexes are this conversation and its
 // messages.
 func (c conversationView) screen(to portable.Target, subjects []portable.Subject, indexes []int, verdicts []portable.Verdict) {
-	why, wanted := c.unportable(to), map[wire.Seq]bool{}
+	// hiddenBySeq has a key for each message that needs a check of its own. No message needs one if the whole
+	// conversation is withheld. The values start as false, and markHidden sets those of the messages that some member
+	// cannot see.
+	why, hiddenBySeq := c.unportable(to), map[wire.Seq]bool{}
 	for _, i := range indexes {
 		if verdicts[i].Withheld = why; why == "" && subjects[i].Seq != 0 {
-			wanted[wire.Seq(subjects[i].Seq)] = false
+			hiddenBySeq[wire.Seq(subjects[i].Seq)] = false
 		}
 	}
-	c.markHidden(wanted)
+	c.markHidden(hiddenBySeq)
 	for _, i := range indexes {
 		seq := wire.Seq(subjects[i].Seq)
-		if hidden, ok := wanted[seq]; ok {
+		if hidden, ok := hiddenBySeq[seq]; ok {
 			verdicts[i] = screenMessage(loadMessage(c.v, c.scope, seq), hidden)
 		} else if why == "" && c.info.Policy.Preset == PresetBasic && c.head.members > maxDetailMembers {
 			verdicts[i].Loses = []string{"their members after the first 1,000"}

@@ -22,18 +22,20 @@ type requests struct {
 	open       map[uint64]pending // guarded by mu
 	waiting    []*outbox          // outboxes that hold pushes back; guarded by mu
 	changed    chan struct{}      // if not nil, closed when the next request is answered; guarded by mu
-	lastUpdate uint64             // the number of the conversation update answered within the last updateGap, or 0; guarded by mu
+	lastUpdate uint64             // the number of a request with pending.updates set that was answered within the last updateGap, or 0; guarded by mu
 	updater    *outbox            // the outbox that sent the reply to lastUpdate; guarded by mu
 	lastQuery  time.Time          // when the last conversation query was answered; guarded by mu
 }
 
-// updateGap is the minimum time between the reply to a conversation change and certain other frames. It is needed
-// because the JavaScript SDK processes frames concurrently if it reads them together. It applies in two cases:
+// updateGap is the minimum time between a reply and certain later frames. It is needed because the JavaScript SDK
+// processes frames concurrently if it reads them together. It applies in two cases:
 //
-//   - The push of a conversation update goes to the socket's other sessions this long after the reply. Otherwise those
-//     sessions would see the update before the app's SDK call that made it had returned.
-//   - A change does not start until this long after the reply to a conversation query. Otherwise the query's stale
-//     result might revert the change in the client's cache.
+//   - An update is a request that sets a conversation's attributes. The update's push goes to the socket's other
+//     sessions this long after the update's reply. Otherwise those sessions would see the update before the app's SDK
+//     call that made it had returned.
+//   - A change is any request marked turnChange, such as an update or a request that adds or removes members. A change
+//     does not start until this long after the reply to a conversation query. Otherwise the query's stale result might
+//     revert the change in the client's cache.
 const updateGap = 50 * time.Millisecond
 
 // pending is a request without an answer.

@@ -58,7 +58,7 @@ func (h *handler) admit(r *http.Request, rt route) (*request, error) {
 	if err := q.readBody(); err != nil {
 		return nil, err
 	}
-	if err := q.readMarks(); err != nil {
+	if err := q.readMarks(); err != nil { // marks are the fields of the body that disable hooks
 		return nil, err
 	}
 	if err := q.readQuery(); err != nil {
@@ -69,9 +69,10 @@ func (h *handler) admit(r *http.Request, rt route) (*request, error) {
 
 // checkRoute applies the route's requirements other than the key.
 //
-// The order of the checks matters: a missing session is reported before an unsupported query parameter. The reason is
-// the export command "leancloud fetch", which queries every class with the parameter "order". If the command cannot
-// access a class at all, it must get the access error, and not an error about that parameter.
+// The order of the checks matters: a missing session is reported before an unsupported query parameter. The export
+// command "leancloud fetch" depends on this order. That command sends the parameter "order" in its query of every
+// class, even where the route does not support the parameter. If the command has no access to a class, it needs the
+// access error to detect that. An error about the parameter would hide the access error.
 func (q *request) checkRoute() (err error) {
 	if q.actor.ReadOnly {
 		if err := q.checkReadOnlyQuery(); err != nil {

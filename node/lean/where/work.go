@@ -14,10 +14,10 @@ import (
 // Work is estimated CPU cost, in the units of package budget. These are the costs of a query's steps. Each figure is an
 // upper bound.
 const (
-	conditionWork = 100     // to look a key up
+	conditionWork = 100     // to find the field that a condition names in an object
 	valueWork     = 100     // to compare two values
 	timeWork      = 1000    // to parse a text that looks like a time
-	keyWork       = 150     // to look a value up in a list's index
+	keyWork       = 150     // to look a value up among the indexed operands of a list condition, such as $in
 	stepWork      = 20      // to run one state of a regular expression on one byte
 	textWork      = 100     // to parse one byte of a query
 	compileWork   = 200_000 // to compile one regular expression
@@ -109,10 +109,13 @@ func stepsOf(re *syntax.Regexp) int {
 	})
 }
 
-// statesOf returns how many NFA states of an expression can be active at one input character. A literal counts as one
-// state for each time that its first character occurs within the literal, because a new match could start at each
-// occurrence. A state that searches a table counts as several states. Large character classes and case folding beyond
-// ASCII need such a search.
+// statesOf estimates how many states of an expression's automaton (NFA) can be active at one input character. The
+// estimate follows two rules:
+//
+//   - A literal counts as one state for each occurrence of its first character within the literal, because a new match
+//     could start at each occurrence. For example, "abab" counts as two states.
+//   - A state counts as three states if it must search a table of characters, because that search is slower than a
+//     plain comparison. Large character classes and case folding beyond ASCII need such a search.
 func statesOf(re *syntax.Regexp) int {
 	const smallClass, tableStates = 8, 3 // a class of up to four ranges (8 bounds) is scanned linearly
 	return measure(re, func(leaf *syntax.Regexp) (states int) {

@@ -129,7 +129,10 @@ func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 			if own.For != certs.ForClients || own.Issuer != r.Certificate.Issuer {
 				continue
 			}
-			r.Cluster = c.cluster // this cluster uses the same issuer, so the responder counts as part of this cluster; the issuer's name is no proof, because the setting tls.client can name any CA, even another cluster's
+			// The responder's certificate has the same issuer as one of this cluster's certificates. So the check
+			// assumes that the responder belongs to this cluster, and does not report it as another cluster. The
+			// assumption can be wrong, because the setting tls.client can name any CA, even another cluster's.
+			r.Cluster = c.cluster
 			if own.Subject == r.Certificate.Subject && own.Ends.Equal(r.Certificate.Ends) {
 				holders = append(holders, c.statuses[i].ID)
 			}

@@ -26,22 +26,25 @@ const rowsPerCommand = 250
 type Sweep struct {
 	state.Erasure
 	cluster.Life
-	Read  int    `json:"read"`  // number of the app's rows that were scanned
-	Found int    `json:"found"` // number of rows that matched
-	Index uint64 `json:"index"` // a Raft log index; every entry that changed rows before this sweep is at or below it
+	Read  int `json:"read"`  // number of the app's rows that were scanned
+	Found int `json:"found"` // number of rows that matched
+	// Index is the Raft log index up to which [Purger.Purge] truncates the shard's log, because old log entries still
+	// contain erased data. Every entry that changed rows before this sweep is at or below Index.
+	Index uint64 `json:"index"`
 
 	// Thorough is true if all nodes can also erase uploaded files and copies of data, such as quotes. Format level 11
 	// added that ability. The fields below are used only if Thorough is true.
 	Thorough bool `json:"thorough,omitempty"`
 	Scrubbed int  `json:"scrubbed,omitempty"` // number of rows from which a copy was removed; see [state.Erasure.Scrubs]
 
-	// Files are the sorted hashes of the contents of erased uploads. A sweep returns in Shared those hashes from Files
-	// that an object still references. A purge cleans a node's disk after the sweeps. The purge removes the contents
-	// that Files names, except for any content that is younger than FilesMinAge.
-	Files       []string      `json:"files,omitempty"`
+	// Files are the sorted hashes of the contents of erased uploads. A sweep checks which of these contents are still
+	// in use. A purge, which cleans a node's disk after the sweeps, removes the contents that Files names.
+	Files []string `json:"files,omitempty"`
+	// FilesMinAge applies only to a purge. The purge keeps any content that is younger than FilesMinAge.
 	FilesMinAge time.Duration `json:"files_min_age,omitempty"`
-	Shared      []string      `json:"shared,omitempty"`
-	Tombstones  []string      `json:"tombstones,omitempty"` // hashes of contents that await a purge
+	// Shared is a result of a sweep. It lists the hashes from Files that an object still references.
+	Shared     []string `json:"shared,omitempty"`
+	Tombstones []string `json:"tombstones,omitempty"` // hashes of contents that await a purge
 }
 
 // Sweeper is a shard leader's side of an erasure.

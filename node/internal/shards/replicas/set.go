@@ -29,8 +29,10 @@ import (
 
 // unbatchedPerProcessor is a rate, in commands per second and per processor. Above this rate, every command waits for
 // the node's group commit, which batches the commands of all shards; see [shard.Beat]. Below this rate, commands do not
-// wait, and each can cost a Raft round of its own. A Raft round costs a leader and two followers about 0.5 ms of CPU
-// time in total. Such unbatched rounds therefore use at most about a third of the CPU.
+// wait, and each can cost a Raft round of its own.
+//
+// A Raft round costs a leader and two followers about 0.5 ms of CPU time in total. So 200 unbatched rounds per second
+// cost about 100 ms per second, which is a tenth of one processor.
 const unbatchedPerProcessor = 200
 
 // Meta is the node's copy of the cluster's metadata, which is called the table.
