@@ -29,8 +29,9 @@
 //   - A Raft error is never assumed to mean "not applied". A command that Raft accepted but returned no result for
 //     fails with [ErrUncertain].
 //   - A strong read sees every command that any leader acknowledged before the read began.
-//   - The timestamps of one leader's entries never decrease. Below the format level [kernel.RewindLevel], the proposer
-//     enforces that order. From that level on, the state machine enforces it when it applies an entry.
+//   - The timestamps of one leader's entries never decrease, except after a [kernel.Rewind]. Below the format level
+//     [kernel.RewindLevel], the proposer enforces that order. From that level on, the state machine enforces it when it
+//     applies an entry.
 //   - No entry is applied before it is on this node's disk.
 //   - The Raft log is truncated only up to the index at which the state is durable.
 //   - An error from the stores or the state machine goes to Options.Fatal. After that, the replica applies nothing.

@@ -181,7 +181,8 @@ func (c *Credentials) Seen(node wire.NodeID) *x509.Certificate {
 	return c.seen.byNode[node]
 }
 
-// Check returns an error if other nodes would reject these credentials for any reason other than expiry.
+// Check returns an error if the node's own certificate lacks a node or edge role, or does not chain to a trusted CA. It
+// ignores expiry, and does not consult the deny list.
 func (c *Credentials) Check() error {
 	pair := c.pair.Load()
 	id := c.Identity()

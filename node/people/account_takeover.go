@@ -86,7 +86,7 @@ func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) err
 // sign up by phone and never verify their e-mail address. But the number might instead belong to an attacker. The
 // attacker would put a victim's e-mail address on the attacker's own account, wait for the victim to take that account
 // over, and then sign in by phone. So the number becomes disputed. It gives access again only after a caller presents
-// both a code that was sent to the number and the account's new password.
+// both a code that was sent to the number, and either the account's new password or a current session of the account.
 func (d *draft) takeOver(o *data.Object, column string, isUser bool) {
 	d.markProven(column)
 	if isUser || isProven(o, column) {

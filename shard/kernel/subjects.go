@@ -8,7 +8,7 @@ type Subjects interface {
 	// of New.
 	New(k Kind) Command
 	// Apply executes or refuses a command, and returns its result. The kernel checks the idempotency key before the
-	// call, and stores the result after it.
+	// call, and stores a successful result after it. A refusal is not stored.
 	Apply(c Command, h *Header) Result
 	// Sweep runs one of the subjects' timers. After a refusal, the timer is retried later.
 	Sweep(w Timer) Refusal

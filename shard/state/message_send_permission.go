@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaySpeak returns an error if the user is not currently allowed to send to the conversation. It applies the permission
-// checks of [SendMessage] without storing anything. Callers use it, for example, for a transient message, which is not
-// stored.
+// MaySpeak returns an error if the user is not currently allowed to speak in the conversation. It checks membership,
+// role, mutes and bans as [SendMessage] does, and stores nothing. It does not check a direct chat's blocks or
+// friendship: see [People.Estranged]. Callers use it, for example, for a transient message, which is not stored.
 func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.UserID) error {
 	v, err := s.View()
 	if err != nil {
