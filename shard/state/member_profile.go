@@ -22,7 +22,7 @@ type MemberMore struct {
 	// The following fields and Ignores store parts of [MemberSettings].
 	Options  MemberOptions `json:",omitzero"`
 	Muting   Muting        `json:",omitzero"`
-	Archived bool          `json:",omitempty"` // the chat is left out of their unread totals, and only mentions are pushed
+	Archived bool          `json:",omitempty"` // the chat is left out of their unread totals, and only mentions and calls are pushed
 }
 
 func (m *MemberMore) fields(f *fieldCodec) {

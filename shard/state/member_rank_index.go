@@ -9,7 +9,7 @@ import (
 
 // The rank index lists a large conversation's owners and managers, so that a request to list them or to change the
 // owner does not read all members. From format level 11 the index is built when the conversation becomes large. A
-// conversation that was already large gets its index on first use.
+// conversation that was already large gets its index when a command first needs it.
 //
 // A row under [RoleNone] marks the index as built. Once that row exists, every command maintains the index, regardless
 // of the format level of the command's Raft entry.

@@ -7,7 +7,7 @@ import (
 )
 
 // SetRole sets a member's role. It needs [MayAppoint], which by default only owners and the app have. When another
-// member is made the owner, the former owner becomes a manager.
+// member is made the owner, the former owner becomes a manager, or an ordinary member without [FeatureManagers].
 //
 // With [Policy.OwnerStays], managers are allowed to set roles too. Under that policy a user can change only the roles
 // of lower-ranked members, and the new role must be member or manager.

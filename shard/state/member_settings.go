@@ -14,10 +14,10 @@ import (
 // three structs is released and cannot change. This file converts between MemberSettings and the separate fields. Add
 // any new setting to [MemberOptions], which is stored as a single field.
 type MemberSettings struct {
-	Quiet    bool // no push notifications
+	Quiet    bool // no push notifications, except as Muting allows
 	Ignored  bool // new messages do not update the chat in the member's list
 	Muting   Muting
-	Archived bool // the chat is left out of the member's unread totals, and only mentions are pushed
+	Archived bool // the chat is left out of the member's unread totals, and only mentions and calls are pushed
 
 	Options MemberOptions
 }

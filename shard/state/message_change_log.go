@@ -7,7 +7,8 @@ import (
 )
 
 // Clients keep copies of messages, and read the conversation's log to keep those copies current. So from format level
-// 11 no stored message changes without a log entry.
+// 11 a change of a stored message gets a log entry. Only a direct call of [conversation.putMessage], as in
+// [conversation.redate], bypasses this.
 //
 // [conversation.writeMessage] records each change as pending. If the command appends a log entry about the message, the
 // change is no longer pending. When the command ends, the changes that are still pending become one [EntryRewritten]

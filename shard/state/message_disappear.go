@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetDisappearing sets the lifetime of a conversation's future messages. In a direct chat, either user is allowed to
-// set the lifetime. In other conversations the command needs [MayChange].
+// SetDisappearing sets the lifetime of a conversation's future messages. The actor must be allowed to send messages
+// there. In a direct chat, either user can set the lifetime. In other conversations the command also needs [MayChange].
 type SetDisappearing struct {
 	Conversation wire.ConversationID
 	Millis       int64     // 0: messages do not disappear

@@ -12,8 +12,8 @@ import (
 // disappear. With one row for each of them, the time to compute a long-absent member's unread count would grow without
 // bound.
 //
-// Therefore one row stores a run: a range of adjacent messages that have disappeared. Messages with the same lifetime
-// form a single run.
+// Therefore one row stores a run: a range of adjacent messages that have disappeared. Consecutive messages with the
+// same lifetime form a single run.
 
 func disappearedKey(s kernel.Scope, upto wire.Seq) []byte {
 	return s.Number(nil, tableDisappeared, uint64(upto))

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EditMessage replaces a message's content and mentions. It is allowed for the sender, the app, and users with
-// [MayEdit].
+// EditMessage replaces a message's content and mentions. It is allowed for the app, and for the sender and users with
+// [MayEdit] while they are allowed to speak.
 type EditMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

@@ -115,7 +115,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	return changeVisibleHistory(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 
-// changeVisibleHistory stores which messages a member sees. It also appends a log entry that only this member can read,
+// changeVisibleHistory stores which messages a member sees. It also appends a log entry that no other member can read,
 // so that the member's other devices apply the change.
 func changeVisibleHistory(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}

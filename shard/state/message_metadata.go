@@ -206,7 +206,8 @@ func asideKey(s kernel.Scope, seq wire.Seq, kind byte) []byte {
 	return append(s.Number(nil, tableAside, uint64(seq)), kind)
 }
 
-// appendMetadataEntry appends a log entry that changes neither the conversation nor the content of a message.
+// appendMetadataEntry appends a log entry that advances [Info.Patched], but neither [Info.Updated] nor the
+// [Message.Edited] of a message.
 func (c *conversation) appendMetadataEntry(t *txn, e *Entry) kernel.Result {
 	return c.appendMetadataEntryAs(t, t.Header.Actor, e)
 }

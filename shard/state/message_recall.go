@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RecallMessage removes a message's content and leaves a placeholder. It is allowed for the sender, the app, and users
-// with [MayRecall].
+// RecallMessage removes a message's content and leaves a placeholder. It is allowed for the app, for users with
+// [MayRecall], and for the sender within the recall window ([Charter.RecallMillis]).
 type RecallMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

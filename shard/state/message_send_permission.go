@@ -84,7 +84,7 @@ func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel
 }
 
 // findMessageToAnnotate finds the message that is the target of a reaction, vote or extension, or returns a refusal.
-// Read-only members are allowed to annotate messages in these ways, but muted users are not.
+// Read-only members are allowed to annotate messages in these ways, but individually muted users are not.
 func findMessageToAnnotate(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
 	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.None {

@@ -34,9 +34,9 @@ type notifiable struct {
 	call    *Call
 }
 
-// recipientState is the input of [decide] for one member. The fields user and cursor are required. The other fields can
-// be left zero, and then suppress no notification. So a caller that omits those fields might get a verdict with too
-// many flags set, but never a verdict with too few.
+// recipientState is the input of [decide] for one member. The fields user and cursor are required, and so is ended for
+// a streamed message's push. The other fields can be left zero, and then suppress no notification. So a caller that
+// omits those fields might get a verdict with too many notifications, but never one with too few.
 type recipientState struct {
 	user wire.UserID
 

@@ -70,7 +70,8 @@ func (c *PolicyChange) fields(f *fieldCodec) {
 
 const (
 	maxRoles = 50
-	// maxUserLimit is the highest member limit that a user can set. The app can go up to maxMemberLimit.
+	// maxUserLimit is the highest value to which a user can raise the member limit. The app can go up to
+	// maxMemberLimit.
 	maxUserLimit = 10_000
 )
 

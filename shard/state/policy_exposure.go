@@ -7,8 +7,9 @@ type Exposure uint8
 
 // The exposures, from the widest to the narrowest.
 const (
-	// ExposureFull means that any query finds the conversation and its members. It applies to chat rooms, system
-	// conversations, and conversations created through LeanMessage.
+	// ExposureFull means that any query finds the conversation and its members. It applies to chat rooms and system
+	// conversations. It also applies to conversations created through LeanMessage, unless they have a [Charter] without
+	// [FeatureFindable].
 	ExposureFull Exposure = iota
 	// ExposureListed means that any query finds the conversation, but not its members.
 	ExposureListed

@@ -14,9 +14,9 @@ import (
 // were active on that message's day. One such scan serves many pages: the scan's result is cached as a run, a sorted
 // list of message positions.
 //
-// Only positions that are older than the shard's time (the time of its last Raft entry) are cached. No new message can
-// appear among those positions, so a run stays valid. A message might be edited or deleted after its run was built, so
-// each page reads the messages themselves from the store.
+// Only positions that are older than the shard's time (the time of its last Raft entry) are cached. No send can add a
+// message among those positions, so a run stays valid (for the exceptions, see [runCache.clear]). A message might be
+// edited or deleted after its run was built, so each page reads the messages themselves from the store.
 
 const (
 	// minRun and maxRun bound the length of a run. Building a run takes one seek for each conversation that was active

@@ -63,7 +63,8 @@ func NewestCalls(calls []*Call) []*Call {
 	return calls[:min(len(calls), maxListedCalls)]
 }
 
-// Conversations returns the conversations in which a user might have a ringing call, most recent first.
+// Conversations returns up to maxListedCalls conversations in which a user might have a ringing call. The conversation
+// whose ringing expires last comes first.
 func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {

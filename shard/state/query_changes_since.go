@@ -9,8 +9,9 @@ import (
 )
 
 // LogSince returns the newest non-message entries of a conversation's log, in ascending order. It returns only entries
-// that are stamped later than sinceMillis. truncated reports whether the oldest of those entries were left out to fit
-// the page. An entry about an edit or a recall has the message's current version.
+// that are stamped later than sinceMillis, and whose kinds LeanCloud's protocol can represent. truncated reports
+// whether the oldest of those entries were left out to fit the page. An entry about an edit or a recall has the
+// message's current version.
 //
 // It does not check access: the caller filters with [Entry.For].
 func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, sinceMillis int64, limit int) (entries []*Entry, truncated bool, err error) {

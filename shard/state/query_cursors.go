@@ -15,8 +15,8 @@ type Cursor struct {
 }
 
 // Cursors returns the members' cursors, at most limit of them. A member gets only their own cursor, unless the
-// conversation is small enough for receipts (see [Limits.Receipts]). The empty reader is the app, which always gets all
-// members' cursors.
+// conversation is small enough for receipts (see [Limits.Receipts]) and is neither a topic nor the [BroadcastLog]. The
+// empty reader is the app, which always gets all members' cursors.
 func (s *Queries) Cursors(app wire.AppID, id wire.ConversationID, reader wire.UserID, limit int) ([]Cursor, error) {
 	page, _, err := s.CursorsAfter(CursorQuery{App: app, Conversation: id, Reader: reader, Limit: limit})
 	return page, err

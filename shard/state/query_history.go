@@ -14,7 +14,7 @@ import (
 type HistoryQuery struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
-	Reader       wire.UserID // empty: the app, which sees everything
+	Reader       wire.UserID // empty: the app, which sees every message that is not deleted
 	OldestFirst  bool
 	From, Upto   wire.Seq
 	FromTime     int64 // milliseconds since 1970

@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// InviteLinks returns a page of a conversation's invite links, ordered by secret. Ordinary members, and users who are
-// not allowed to create links, get only their own links.
+// InviteLinks returns a page of a conversation's invite links, ordered by secret. Ordinary members get only their own
+// links, unless their custom role grants [MayApprove]. Users who are not allowed to create links always get only their
+// own.
 func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err error) {
 	return s.invites(r, tableInviteLink, p)
 }

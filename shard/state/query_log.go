@@ -21,7 +21,7 @@ type LogPage struct {
 // LogQuery selects a part of a log.
 type LogQuery struct {
 	Log    LogKey
-	Reader wire.UserID // empty: the app, which sees everything
+	Reader wire.UserID // empty: the app, which is exempt from the restrictions on members
 	After  wire.Offset
 	Limit  int // the most entries to scan; 0: 100
 	Bytes  int // approximate size limit of the encoded page, which ends with the entry that exceeds it; 0: 512 KiB
@@ -275,7 +275,8 @@ func messageEntry(m *Message) Entry {
 // returns nil if the user is not allowed to see the entry. The empty user is the app, which is exempt from the
 // restrictions on members.
 //
-// This is the single visibility rule for log entries. Both pages and pushed entries must use it.
+// Both pages and pushed entries must use this rule. It does not check that the entry is within the user's history: see
+// [Access].
 func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	switch {
 	case e.withdrawn(), e.hidesVoteFrom(user), e.Kind == EntryTopicActivity:

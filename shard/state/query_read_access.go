@@ -19,8 +19,8 @@ type Access struct {
 }
 
 // CanRead returns the part of a conversation's log that a user is allowed to read, or a refusal. The empty user is the
-// app. Only the conversation's own rows decide access, because the copy of the membership in the user's slot can lag
-// behind those rows.
+// app. Only the rows of the conversation (and of a topic's community) decide access, because the copy of the membership
+// in the user's slot can lag behind those rows.
 func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, error) {
 	v, err := s.View()
 	if err != nil {

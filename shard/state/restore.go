@@ -67,8 +67,9 @@ func (o *RowOwner) Pass() int {
 }
 
 // Restore writes rows of a backup. All of the rows must belong to the app in the command's header. Restore skips the
-// rows of a conversation that already has a head (the conversation's main row, which is restored last). It skips any
-// other row if that row already exists. So a repeated or delayed command changes nothing.
+// rows, other than timers, of a conversation that already has a head (the conversation's main row, which is restored
+// last). It skips a timer, or a row that belongs to no conversation, if that row already exists. So a repeated or
+// delayed command overwrites no live data.
 //
 // Clients might have read log entries that are newer than the backup, and the offsets of those entries must not be used
 // again. So each restored log skips a range of offsets: see accept_loss_offsets.go.

@@ -27,8 +27,8 @@ func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
 }
 
 // deleteAll removes the rows whose keys have a prefix. If there are no such rows, it writes nothing. That matters
-// because replicas compare their writes, and a replica on an older release never deletes such rows. By writing nothing,
-// this replica stays equal to that one.
+// because replicas compare their writes, and a replica on an older release might not have this kind of row. By writing
+// nothing, this replica stays equal to that one.
 func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
 
 // marker is the value of a row whose key holds all of its data.

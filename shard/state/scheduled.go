@@ -10,7 +10,8 @@ import (
 )
 
 // A scheduled message is stored in a row of its conversation until the message is due. A single command both deletes
-// the row and sends the message, so the message is sent exactly once: see [SendScheduled].
+// the row and sends the message, so the message is neither lost nor sent twice. A refused message is stored again: see
+// [SendScheduled].
 
 const (
 	maxScheduled = 100 // per sender and conversation, including failed messages

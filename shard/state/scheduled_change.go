@@ -114,8 +114,8 @@ func (c *SendMessage) setRules(rules PairRules) {
 	c.More.Rules = rules
 }
 
-// checkScheduled refuses a scheduled message if sending it would fail in the conversation's current state. It writes
-// nothing.
+// checkScheduled refuses a scheduled message whose content, targets, metadata or files would be refused in the
+// conversation's current state. It does not check the permission to send, or rate limits. It writes nothing.
 func (c *SendMessage) checkScheduled(t *txn, conv *conversation, at int64) kernel.Result {
 	switch {
 	case c.Conversation != conv.id():
