@@ -12,8 +12,8 @@ import (
 // A voice or video call is stored as one row of its conversation. A step is a change of the call's state: the start, an
 // answer, a cancellation or a timeout. Each step appends an entry without content to the conversation's log, and
 // notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, a message about the
-// call is added to the conversation. That message is the call record (call_record.go). The call's row then stays for at
-// most callKeptMillis.
+// call is normally added to the conversation. That message is the call record (call_record.go). The call's row then
+// stays for at most callKeptMillis.
 
 // Limits of calls.
 const (

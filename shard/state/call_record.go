@@ -81,8 +81,8 @@ func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	return joined
 }
 
-// refuseRecordEdit refuses a user's edit of a call record, because readers trust that the cluster wrote the record's
-// text.
+// refuseRecordEdit refuses a user's edit of a call record, from format level 18, because readers trust that the cluster
+// wrote the record's text.
 func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
 	if m.Is(TraitCall) && t.Header.Actor != "" && t.AtLevel(notificationsLevel) {
 		return kernel.Refuse(kernel.Forbidden, "the record of a call cannot be edited")

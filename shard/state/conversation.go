@@ -26,7 +26,7 @@ type conversation struct {
 }
 
 // head is the row with a conversation's counters, which every send changes. After the conversation is deleted, the head
-// stays forever as its tombstone.
+// stays as its tombstone.
 type head struct {
 	flags     byte
 	seq       wire.Seq    // the last message

@@ -15,7 +15,7 @@ import (
 // [ResolveUnique]. If the id belongs to a conversation with exactly these members, the command returns that
 // conversation and sets Result.Existed. If the id belongs to a conversation whose members have changed, the command is
 // refused with Exists, and the caller tries the next candidate. A unique conversation needs all of its members, so the
-// command is refused with Blocked if one of them has blocked the conversation.
+// command is refused with Blocked if one of them, other than the actor, has blocked the conversation.
 type CreateConversation struct {
 	ID         wire.ConversationID
 	Preset     Preset

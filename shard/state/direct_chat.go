@@ -164,7 +164,7 @@ func refusePair(c *conversation) kernel.Result {
 	return kernel.Result{}
 }
 
-// erasedPeerLevel is the format level from which nobody can write to an erased user.
+// erasedPeerLevel is the format level from which no user can write to an erased user.
 const erasedPeerLevel = 22
 
 // hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.

@@ -13,7 +13,7 @@
 // # Invariants
 //
 //   - A conversation's sequence numbers are 1, 2, 3 … without gaps. So are a log's offsets, except for those that it
-//     skips after an operator has accepted a loss of data: see accept_loss_offsets.go.
+//     skips after a restore, or after an operator has accepted a loss of data: see accept_loss_offsets.go.
 //   - Message timestamps never decrease as sequence numbers increase.
 //   - In a conversation's log, the non-message entries of a later command have a later time. So a client can use the
 //     time of the last such entry that it has seen as a cursor.

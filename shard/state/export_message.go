@@ -9,8 +9,8 @@ import (
 )
 
 // These functions convert messages and their related rows into records of a user's data export: see
-// [exportRule.record]. For another user's message they export only the id and the time. No exported record reveals that
-// someone blocks the user.
+// [exportRule.record]. For another user's message they export metadata such as the id and the time, but not the
+// content. No exported record reveals that someone blocks the user.
 
 // message loads a message from the row's conversation. The first 8 bytes of b are the message's sequence number. The
 // result is nil if the message no longer exists.

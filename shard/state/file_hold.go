@@ -72,7 +72,7 @@ func (c *conversation) hasHolds(r kernel.Reader) bool {
 }
 
 // Evidence is [Files.Get] with the app's permissions. It also returns files that have a hold, even in a conversation
-// that was deleted.
+// that was deleted. For a merged file that has a hold, use [Files.Merged].
 func (s Files) Evidence(app wire.AppID, in wire.ConversationID, ids []string, now int64) ([]*File, error) {
 	found, refused := s.Get(Reader{App: app, Conversation: in}, ids, now)
 	v, err := s.View()

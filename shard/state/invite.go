@@ -7,7 +7,8 @@ import (
 
 // Invite is an invite link, or an invitation for one user. Both let a user join regardless of the join policy, using
 // the permissions of the invite's creator. Those permissions are checked when the invite is used. So when a member is
-// removed or demoted, their invites stop working, and a removed member cannot use their own link to return.
+// removed or loses the permission, their invites stop working, and a removed member cannot use their own link to
+// return.
 //
 // The row that is stored with the conversation is authoritative. An invitee's own slot has a second row, which holds
 // only the creation and expiry times. That second row is used to list the invitee's invitations.

@@ -72,7 +72,7 @@ const (
 	EntryScheduleChanged EntryKind = 92 // user log: the user's scheduled messages in Conversation changed, see [Entry.HasFailedScheduled]
 )
 
-// IsPrivate reports whether entries of this kind are visible only to the user that they name.
+// IsPrivate reports whether entries of this kind are hidden from all users but the one that they name.
 func (k EntryKind) IsPrivate() bool {
 	return k == EntryThreadCursor || k == EntryHidden || k == EntryCleared || k == EntryOwnVote || k == EntryScheduleFailed
 }
@@ -101,7 +101,7 @@ type Entry struct {
 	Role    Role
 	Until   int64  // a time in milliseconds; its meaning depends on Kind
 	Expired bool   // a flag; for EntryDestroyed, the time to live ended. Other kinds reuse it: see logentry_accessors.go
-	Changed []byte // of an update: JSON object with the new values of the changed fields; deleted ones are absent
+	Changed []byte // of an update: JSON object with the new values of the changed fields; deleted ones are absent or null
 	Sent    []byte // of an update: UpdateConversation.Sent. See also [Entry.RemovalReason]
 
 	Conversation       wire.ConversationID

@@ -12,9 +12,9 @@ import (
 // AddMembers adds users to a conversation. If a user adds only themselves, the command counts as joining. Refused users
 // are listed in Result.Users, and the others are added.
 //
-// Two more rules apply in a conversation with LeanCloud's permission model (any [Rules] other than [RulesPreset]). A
-// returning creator becomes the owner again, unless there is another owner. And the whole command is refused if it
-// would exceed the member limit.
+// Two more rules apply in a basic conversation with LeanCloud's permission model (any [Rules] other than
+// [RulesPreset]). A returning creator becomes the owner again, unless there is another owner. And the whole command is
+// refused if it would exceed the member limit.
 type AddMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500

@@ -201,7 +201,8 @@ func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 
 // notifyBans notifies non-members, through their user logs, that they were banned or that their ban has ended. Members
 // see the ban in the conversation's log instead. The notification goes through the outbox, which delivers changes to
-// other slots. A user is skipped if the outbox for their slot is full.
+// other slots. A user is skipped if the outbox for their slot is full. Nobody is notified unless the policy has Notices
+// or [FeatureHideMemberChanges].
 func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	if p := &c.info.Policy; !p.Notices && !p.Has(FeatureHideMemberChanges) {
 		return

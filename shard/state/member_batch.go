@@ -8,9 +8,9 @@ import (
 // apply changes the members and their notification settings, all or nothing. It returns the combined result in done, or
 // a refusal in refused.
 //
-// Each of the four lists in [UserChange] runs as a separate command. After the initial checks, only the command for Add
-// or Remove can be refused. At most one of those two lists is set, and its command runs first, so a refusal leaves the
-// state unchanged.
+// Each of the four lists in [UserChange] runs as a separate command. After the initial checks, only the first command
+// that runs can be refused, because at most one of Add and Remove is set, and its command runs first. So a refusal
+// leaves the state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
 	if u.isEmpty() {
@@ -50,8 +50,8 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 }
 
 // refusalForAll examines r, the result of a command for userCount users. It returns a refusal if the command was
-// refused as a whole, or was refused for every one of those users. A user who was already in the requested state does
-// not count as refused.
+// refused as a whole, or if it changed none of those users and refused at least one. A user who was already in the
+// requested state does not count as refused.
 func refusalForAll(r *kernel.Result, userCount int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {

@@ -8,7 +8,7 @@ import (
 
 // An officer is an owner, a manager, or a member with a custom role ([MemberMore.Title]). A conversation with an
 // extended policy (a [Charter]) indexes its officers in tableOfficer. Without the index, finding the officers would
-// need a scan of up to 100,000 members.
+// need a scan of all members, who can number 100,000 or more.
 
 func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
 
