@@ -26,11 +26,11 @@ import (
 //     disk has (M39).
 //   - Configurations, barriers and no-ops wait for the disk, because Raft acts on their commit internally (M40).
 //   - A sync covers only the writes that were made before the sync began (M41).
-//   - Votes and truncations are synced in the same write-ahead log as the entries, after all earlier entries. Otherwise
-//     a vote would depend on a log that a crash can change (M1, M42).
+//   - Votes and truncations of the log's end are synced in the same write-ahead log as the entries, after all earlier
+//     entries. Otherwise a vote would depend on a log that a crash can change (M1, M42).
 //   - Unsynced entries can be read, even after they have left the cache of recent entries (M43).
-//   - Heartbeats bypass Raft's main goroutine only during a log write by that goroutine. Otherwise the term could
-//     decrease (M44).
+//   - Heartbeats bypass Raft's main goroutine only while that goroutine writes the log or receives a snapshot.
+//     Otherwise the term could decrease (M44).
 //
 // After a power loss, a leader might lack entries that it had already sent to its followers. It cannot become the
 // leader of the same term again, so it never writes different entries under the same index and term.

@@ -15,7 +15,7 @@ import (
 //
 // The price is that more tables pile up in level 0, which slows uncached reads. To limit that, a score called the lag
 // measures how far compactions are behind, from 0 to maxLag. The sleeps shrink as the lag grows. There are no sleeps if
-// a caller, such as an erasure of user data, is waiting for the compaction.
+// an unpaced caller, such as an erasure of user data, is waiting for the compaction.
 const (
 	// compactionSlice is how long a compaction runs between two sleeps.
 	compactionSlice = 500 * time.Microsecond
@@ -61,7 +61,7 @@ func (l level0) lag(recentFlushes int) int {
 type pacing struct {
 	// reserve charges work to the pacer, and returns how long to sleep.
 	reserve func(work time.Duration) (rest time.Duration)
-	urgent  func() bool // reports whether a caller is waiting for the compactions to finish
+	urgent  func() bool // reports whether compactions must run without sleeps
 	level0  func() level0
 
 	mu       sync.Mutex

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// ErrClosed is returned by every call after Close.
+// ErrClosed is returned for a disk operation that begins after Close.
 var ErrClosed = errors.New("raftlog: closed")
 
 // watchdog tracks the disk operations in flight. It detects operations that exceed their time limit. It also lets Close

@@ -1,10 +1,10 @@
 // Package raftlog stores the durable Raft data of all shards of a node.
 //
 // A node has two Pebble stores, which [Open] opens together. The log store holds the Raft log and the stable state
-// (term and vote) of every shard. Writes to the log store are synced, and one sync of its write-ahead log serves all
-// waiting shards. The state store holds the shards' state, and has no write-ahead log. Each batch that is written to
-// the state store updates the shard's record, a row with the last applied index. After a crash, Raft replays the
-// entries after that index.
+// (term and vote) of every shard. Writes of entries and stable state are synced, and one sync of the log store's
+// write-ahead log serves all waiting shards. The state store holds the shards' state, and has no write-ahead log. Each
+// batch that is written to the state store updates the shard's record, a row with the last applied index. After a
+// crash, Raft replays the entries after that index.
 //
 //   - [Group] is one shard's raft.LogStore and raft.StableStore.
 //   - [Eager] is the same log for a running Raft instance. It syncs commands in the background, and reports how far the

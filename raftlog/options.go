@@ -29,9 +29,9 @@ const (
 // Options tune the stores. The zero value is ready to use.
 type Options struct {
 	// Fatal is called once, outside all locks, with the first error that makes it unsafe to continue: a store error, or
-	// a write that exceeds WriteLimit. Fatal should exit the process. Other calls on the stores block until Fatal
-	// returns, so Fatal must not use the stores. If Fatal does return, the blocked calls and all later ones fail with
-	// that error. Default: panic.
+	// a write that exceeds WriteLimit. Fatal should exit the process. Other disk operations of the stores block until
+	// Fatal returns, so Fatal must not use the stores. If Fatal does return, the blocked operations and all later ones
+	// fail with that error. Default: panic.
 	Fatal func(error)
 
 	// Stalled is called, outside all locks, once for each write stall that lasts for StallLimit. It must not block. A

@@ -182,7 +182,8 @@ func (p *Snapshots) newIter(v view) (*pebble.Iterator, error) {
 	})
 }
 
-// readMeta returns the position of the state. Successive results never decrease.
+// readMeta returns the position of the state. Successive results do not decrease, unless the shard was removed or all
+// maxMetaReads attempts read an older record.
 //
 // Pebble can flush a memtable while a batch in that memtable is not yet visible. The flush drops the old rows that the
 // batch replaces. Until the batch becomes visible, an iterator sees neither those old rows nor the new ones. Every

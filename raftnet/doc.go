@@ -1,9 +1,9 @@
 // Package raftnet carries Raft traffic between nodes. It implements a raft.Transport for one shard on top of a
 // [Network], which sends frames and may lose them.
 //
-// A request and its response are two frames with the same ID. A request without a response is retransmitted, so a lost
-// frame costs a fraction of an election timeout and does not break the pipeline. IDs start at a random value, so a
-// response to a request from before a restart is never matched with a new request.
+// A request and its response are two frames with the same ID. Most requests are retransmitted if they get no response,
+// so a lost frame costs a fraction of an election timeout and does not break the pipeline. IDs start at a random value,
+// so a response to a request from before a restart is never matched with a new request.
 //
 // The path of a request through the receiving node:
 //
@@ -18,7 +18,7 @@
 //   - A follower commits only entries that matched the leader's. The leader's commit index is limited to the last entry
 //     that the request covers.
 //   - The term never decreases. Raft's heartbeat handler is called only while raft's main goroutine is inside a log
-//     write; see [Gate].
+//     write or receives a snapshot; see [Gate].
 //   - A candidate is judged only by its term and its log, even by a replica whose configuration does not yet list it as
 //     a voter.
 //
@@ -26,8 +26,9 @@
 //
 //   - A frame contains no address. The network identifies the sender, and a response is accepted only from the node
 //     that the request was sent to.
-//   - A response is accepted only within Options.Round, which is shorter than raft's election timeout. So an accepted
-//     response proves that the requester was the leader recently, and a read that relies on the response is not stale.
+//   - A response to a heartbeat or an append is accepted only within about Options.Round, which is shorter than raft's
+//     election timeout. So a successful response proves that the requester was the leader recently, and a read that
+//     relies on the response is not stale.
 //   - A frame never reports entries as stored or committed before its sender has synced them; see [Disk].
 //   - deliver never blocks. Queues are bounded, and excess frames are dropped.
 //   - No lock is held while a frame is sent or raft is called. The exception is the gate's lock, around a handler that

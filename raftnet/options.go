@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// Options tune a Transport. The zero value is ready to use, but it disables the workarounds for bugs in raft. A
+// Options tune a Transport. The zero value is ready to use, but it disables some of the workarounds for bugs in raft. A
 // production replica enables them by setting Applied, Members and Gate.
 type Options struct {
 	// Applied returns the index of the last entry that this replica has applied. That index is never below the index of
-	// the last snapshot, and never decreases. Applied is called for each request from a leader, so it must be cheap. If
-	// Applied is nil, nothing prevents a rollback of the state.
+	// the last snapshot, and never decreases. Applied is called for each append and snapshot from a leader, so it must
+	// be cheap. If Applied is nil, nothing prevents a rollback of the state.
 	Applied func() uint64
 
 	// Members returns the members in this replica's raft configuration, or none while raft is not running. It is called
@@ -52,9 +52,10 @@ type Options struct {
 	// of 1 for this transport alone.
 	Installs *Limiter
 
-	// Round is how long a response is accepted after its request was first sent. Round must be shorter than raft's
-	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail if they get no response within that
-	// time. An append is instead retried with a new request ID. Default 900 ms.
+	// Round is how long a response is accepted after its request was first sent. The limit is checked only when a
+	// retransmission timer fires, and does not apply to snapshots. Round must be shorter than raft's HeartbeatTimeout
+	// and ElectionTimeout. Heartbeats, votes and TimeoutNow fail if they get no response within that time. An append is
+	// instead retried with a new request ID. Default 900 ms.
 	Round time.Duration
 
 	// Timeout is how long an append is retransmitted before the failure is reported to raft. It is long, because raft

@@ -37,8 +37,9 @@ type TypedRequest interface {
 
 var errSplit = wire.Errorf(wire.CodeStaleRoute, "", "the ids of the query are no longer in one shard")
 
-// Query runs a query on the local replica if that replica has applied the log up to q.AtLeast. Otherwise it runs the
-// query on the leader. It retries until ctx is done. The error is a *wire.Error.
+// Query runs a query on the local replica if q.AtLeast is set and that replica has applied the log up to it. Otherwise
+// it runs the query on the leader. It retries routing and availability errors until ctx is done or [failfast.Shard]
+// returns an error. The error is a *wire.Error.
 func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 	defer func(began time.Time) { r.queries.Record(time.Since(began)) }(time.Now())
 	for retries := 0; ; retries++ {

@@ -16,7 +16,8 @@ const maxHolds = 256
 //
 // Clients number their commands. A lane is the scope of those numbers: a conversation, or "" for the user.
 //
-// Only the goroutine that calls Backend.Do may use a Holds. The zero value is ready to use.
+// A Holds is not safe for concurrent use. Only the goroutine that calls Backend.Do may use [Session.Holds] and
+// [Session.Shed]. The zero value is ready to use.
 type Holds struct{ lanes map[string]hold }
 
 type hold struct {

@@ -63,8 +63,7 @@ func (s *Session) DeliverTally(t state.Tally) {
 
 // Push queues an encoded event. If the queue is full, Push drops the event and returns false, unless ignoreLimit is
 // set. After such a drop, the session catches up once the queue has drained: it notifies the client of the entries that
-// the client has missed. A closed session accepts and discards everything. The frame is shared and must not be
-// modified.
+// the client has missed. A closed session discards everything. The frame is shared and must not be modified.
 func (s *Session) Push(frame []byte, ignoreLimit bool) bool {
 	s.q.Lock()
 	defer s.q.Unlock()

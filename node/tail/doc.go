@@ -8,8 +8,8 @@
 // passes it to all its subscriptions.
 //
 // Pushes are best effort, and the log is authoritative. The state machine never waits for this package. Every possible
-// loss is reported to the subscriber in the same way, as "behind, up to offset n". The subscriber then reads the log.
-// Losses are detected as follows:
+// loss of log entries is reported to the subscriber in the same way, as "behind, up to offset n". The subscriber then
+// reads the log. Losses are detected as follows:
 //
 //   - The frames of a stream are numbered, and the hub sends a frame every second, even an empty one. So a dropped
 //     frame is detected within a second, even if no further entries follow it.

@@ -63,8 +63,9 @@ func (o Options) withDefaults() Options {
 //
 // The edge encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader is
 // not allowed to see: messages addressed only to other users, and membership notifications if the conversation's policy
-// disables them. Every [Batch] that the edge delivers covers a whole range of offsets (after, upto]. So if an entry in
-// that range is absent from the batch, the entry was not lost: it is not meant for this reader.
+// disables them. Every [Batch] that the edge delivers covers a whole range of offsets (after, upto]. So unless
+// [Batch.Behind] is set, an entry in that range that is absent from the batch was not lost: it is not meant for this
+// reader.
 //
 // The edge registers all its subscriptions with the hub again after a gap in the stream's message numbers, 2.5 s of
 // silence, a new leader or a lost stream. Each client then reads the entries that it has missed. This recovery takes

@@ -36,7 +36,7 @@ type shardTail struct {
 	batching     requestBatching
 	online       bool // there is a stream to the leader's hub
 	wasConnected bool // it has had a stream before
-	abandoned    bool // its shard no longer exists
+	abandoned    bool // its shard no longer exists, or [Edge.CloseIdle] has ended it
 }
 
 // recheck is a new subscription whose offset is past the end of the hub's log. The hub's replica might have lost the
@@ -362,8 +362,9 @@ func (t *shardTail) markBehindLocked(sub *Subscription) {
 }
 
 // isGranted reports whether the subscription has been granted on the current stream. Only then is it allowed to receive
-// data without an offset, such as a transient message. Log entries do not need this check. Their offsets are
-// contiguous, which proves that the edge has not missed an entry that removes the user.
+// data without an offset, such as a transient message. Chat updates are the exception. Log entries do not need this
+// check, except in a topic (see [Subscription.mayBeRevoked]). Their offsets are contiguous, which proves that the edge
+// has not missed an entry that removes the user.
 func (s *Subscription) isGranted() bool { return s.status == active && s.waiting == nil }
 
 // cursorMoved delivers a member's new read and delivery cursors. Other members get them only if read receipts are on.
@@ -374,7 +375,7 @@ func (l *lockedTail) cursorMoved(c cursor) {
 		return
 	}
 	c.moved.Log = f.log
-	t.flushUserLocked(f, c.moved.User) // a cursor must not arrive before the message that it points to
+	t.flushUserLocked(f, c.moved.User) // the user's own cursor must not arrive before the message that it points to
 	recipients := f.subs
 	if !c.receipts {
 		recipients = f.ofUser(c.moved.User)

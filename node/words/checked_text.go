@@ -23,7 +23,8 @@ type Checked struct {
 //
 //   - A typed message is LeanCloud's JSON format for a message made of elements, such as text, images and files. Its
 //     text (the key _lctext) and its file names are checked.
-//   - In other JSON, all strings are checked.
+//   - In other JSON, all string values are checked, and so are keys with white space or non-ASCII characters.
+//   - A body is not checked if its type is application/octet-stream, or if it is neither UTF-8 nor of a text type.
 //   - Any other body is checked as a whole.
 func (l *List) CheckBody(contentType string, body []byte) Checked {
 	return l.checkBody(contentType, body, isMarkdown(contentType))
