@@ -30,8 +30,9 @@ type EdgeOptions struct {
 	// Proxies are exempt from MaxPendingPerPrefix. Default: none.
 	Proxies Proxies
 
-	// SignInTimeout bounds the time from a connection's first byte to the call of [ClientConn.SignedIn]. After this
-	// time, reads fail with a deadline error. Default 10s.
+	// SignInTimeout bounds the time from the end of a connection's handshake to the call of [ClientConn.SignedIn].
+	// After this time, reads fail with a deadline error. It also bounds each step of the handshake separately. Default
+	// 10s.
 	SignInTimeout time.Duration
 
 	// HelloBytes bounds each frame before sign-in, and SignInBytes bounds the total size of those frames. If either

@@ -24,9 +24,9 @@ type Conn interface {
 	//   - any other error if the connection was lost.
 	ReadFrame() ([]byte, error)
 
-	// WriteFrames sends the frames, in order, in one write. If the peer is not reading, WriteFrames blocks until the
-	// write deadline. It does not retain the frames. After an error, some frames might have been sent, and the
-	// connection cannot be written again.
+	// WriteFrames sends the frames, in order, in one write, or in several if they exceed 64 KiB. If the peer is not
+	// reading, WriteFrames blocks until the write deadline. It does not retain the frames. After an error, some frames
+	// might have been sent, and the connection cannot be written again.
 	WriteFrames(frames [][]byte) error
 
 	// SetReadDeadline sets the deadline for current and future ReadFrame calls. The zero time means no deadline.
@@ -89,7 +89,8 @@ var ErrMalformed = errors.New("transport: malformed frame")
 // ErrLost is the cause when a connection ended without a close code from the peer.
 var ErrLost = errors.New("transport: connection lost")
 
-// ErrRefused is the cause when nothing listens at an address, or the listener is at its connection limit.
+// ErrRefused is the cause when a listener is at its connection limit, or when an address of an in-memory [Network]
+// cannot be reached.
 var ErrRefused = errors.New("transport: connection refused")
 
 // CloseCode classifies why a connection was closed. Programs act on the code alone; the reason text is only for humans.

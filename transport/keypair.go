@@ -195,7 +195,8 @@ func (p *KeyPair) Store(path string) (err error) {
 }
 
 // LoadKeyPair reads a key pair from one file, or from separate certificate and key files. It ignores empty paths. It
-// refuses a key file that other users can read, because the key is then no longer secret.
+// refuses a key file that other users can read, because the key is then no longer secret. On Unix, a file that root
+// owns may be readable by its group.
 func LoadKeyPair(paths ...string) (*KeyPair, error) {
 	var all []byte
 	var last string

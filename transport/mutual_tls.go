@@ -73,7 +73,7 @@ func (c *Credentials) Renew(pair *KeyPair) error {
 }
 
 // config returns the TLS configuration for either end of a connection. The peer must have the id wantNode. If wantNode
-// is empty, any node is accepted.
+// is empty, the peer can have any id, but must still pass the other checks.
 //
 // A node is identified by its certificate, not by its host name. So crypto/tls's built-in verification is disabled, and
 // verify checks the chain and the identity instead.

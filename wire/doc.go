@@ -7,7 +7,7 @@
 //
 // Invariants:
 //
-//   - Each kind of ID has its own type, and is never a bare string.
+//   - App, user, conversation, message, node and shard IDs each have their own type.
 //   - A number on the wire is never renumbered; new ones are added at the end.
 //   - Sizes are checked before anything is allocated or decoded.
 package wire

@@ -24,7 +24,7 @@ const (
 	CodeUnauthenticated             // the sign-in is missing, wrong or expired: sign in again
 	CodeForbidden                   // the user's role or the conversation's policy does not allow it
 	CodeExists                      // it already exists
-	CodeGone                        // it was destroyed or has expired; its ID is never reused
+	CodeGone                        // it was destroyed or has expired; its ID is not reused, except by a direct chat that is opened again
 	CodeLimit                       // a size, count or rate limit; if Error.RetryAfter is set, retry after that time
 	CodeStorageFull                 // the disk is nearly full: reads work, but writes fail until space is freed
 	CodeStaleRoute                  // the sender's map of slots to shards is outdated: fetch it and retry

@@ -30,7 +30,8 @@ type ShardID uint32
 // MetaShard is the raft group that holds the cluster's metadata.
 const MetaShard ShardID = 0
 
-// Offset is a position in a conversation log or a user log: 1, 2, 3 … without gaps. 0 is before the first entry.
+// Offset is a position in a conversation log or a user log: 1, 2, 3 … A log skips offsets only after a data loss or a
+// restore. 0 is before the first entry.
 type Offset uint64
 
 // Seq is a message's sequence number in its conversation: 1, 2, 3 … without gaps. 0 is before the first message.
@@ -117,8 +118,8 @@ func (id ConversationID) Generated() bool {
 	return len(id) == 24 && id[8:12] == "0000" && strings.Trim(string(id), "0123456789abcdef") == ""
 }
 
-// MessageID names a message. It is 22 characters of an order-preserving base64, so the IDs of one conversation sort in
-// the order of sending. It encodes these 16 bytes:
+// MessageID names a message. An ID that the cluster generates is 22 characters of an order-preserving base64, so such
+// IDs of one conversation sort by timestamp, and then by sequence. It encodes these 16 bytes:
 //
 //	| milliseconds (6 bytes) | fingerprint of the conversation (4 bytes) | sequence (6 bytes) |   big-endian
 type MessageID string

@@ -95,9 +95,9 @@ func ForPrograms(contentType string, body []byte) (text string, typed json.RawMe
 	return string(body), typed, nil
 }
 
-// ReadableText returns the text that a message's readers see. For a [Typed] body, the result is the Text field. For any
-// other UTF-8 body, the result is the body itself. The result is empty for an attachment without text, and for a binary
-// body.
+// ReadableText returns the text that a message's readers see. For a [Typed] body with a plain content type, the result
+// is the Text field. For any other UTF-8 body, the result is the body itself. The result is empty for an attachment
+// without text, and for a binary body.
 func ReadableText(contentType string, body []byte) string {
 	text, typed, _ := ForPrograms(contentType, body)
 	if t, ok := ParseTyped(typed); ok {

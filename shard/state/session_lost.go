@@ -11,8 +11,8 @@ import (
 type EdgeSession struct {
 	App     wire.AppID
 	User    wire.UserID
-	Session string // this session set the user's will: the message to send when the user's last session is lost
-	Tag     string // this session is in the user's chat room
+	Session string
+	Tag     string // the tag that it holds; empty: none
 	HasWill bool   // it set the user's will: the message to send when their last session is lost
 	HasRoom bool   // it is in the user's chat room
 }

@@ -11,7 +11,8 @@ import (
 
 // A streamed message is one whose sender appends its text in pieces, as an AI assistant does. The message has two log
 // entries: its send, and an edit that ends the stream. While the stream is open, the message's row keeps only the text
-// of the send, and the appended text is in tableStream. So an append writes one small row, however long the text is.
+// of the send, and the appended text is in tableStream. So an append writes one small row, and sometimes a
+// [streamChunk], however long the text is.
 
 // StreamEnd is the reason why a streamed message has ended. Its values are stored, and match those of the protocol.
 type StreamEnd uint8

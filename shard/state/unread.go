@@ -24,7 +24,8 @@ type Unread struct {
 	Offset    wire.Offset // the log's last offset: the result reflects all entries up to it
 }
 
-// Unread returns the user's unread state. The count is 0 if the policy disables unread counts.
+// Unread returns the user's unread state. The count is 0 if the policy disables unread counts, except in the
+// [BroadcastLog].
 func (s *Queries) Unread(app wire.AppID, id wire.ConversationID, user wire.UserID) (Unread, error) {
 	return s.UnreadAfter(app, id, user, 0)
 }

@@ -20,7 +20,7 @@ func (n *NestedUnread) fields(f *fieldCodec) {
 const (
 	// maxUnreadThreads caps a chat's count of unread threads.
 	maxUnreadThreads = 100
-	// maxNestedWork is the most threads and replies that are scanned for that count.
+	// maxNestedWork limits the threads and replies that are scanned for that count. It is checked only between threads.
 	maxNestedWork = 2000
 )
 

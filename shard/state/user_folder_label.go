@@ -9,7 +9,7 @@ import (
 )
 
 // Label is a chat folder or a friend list. Chats and contacts refer to it by its number, which is never reused. So
-// renaming or deleting a label changes no other row.
+// renaming or deleting a label changes no chat's or contact's row.
 type Label struct {
 	Number  uint32
 	Friends bool // true: a friend list; false: a chat folder

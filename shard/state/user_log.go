@@ -71,7 +71,7 @@ func (u *user) append(t *txn, e *Entry) wire.Offset {
 	return e.Offset
 }
 
-// userVersion is the first byte of every value of the user's tables.
+// userVersion is the first byte of the user's rows that have only one encoding version.
 const userVersion = 1
 
 // userHeadVersion is the newest encoding version of a user's head.
@@ -171,7 +171,7 @@ type UserInfo struct {
 	Banned     bool // the app has banned the user from signing in
 }
 
-// User returns a user's [UserInfo]. It is empty for an unknown user.
+// User returns a user's [UserInfo]. It is empty for an unknown user, apart from any offsets skipped after a data loss.
 func (s *Queries) User(app wire.AppID, id wire.UserID) (UserInfo, error) {
 	v, err := s.View()
 	if err != nil {

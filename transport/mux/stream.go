@@ -62,7 +62,7 @@ func (s *Stream) Send(message []byte) error {
 	}
 }
 
-// TrySend sends a message, or returns false when the window is full.
+// TrySend sends a message, or returns false when the window or the peer's send queue is full.
 func (s *Stream) TrySend(message []byte) (sent bool, err error) {
 	if len(message) > MaxMessageBytes {
 		return false, ErrTooLarge

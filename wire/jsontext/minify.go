@@ -6,9 +6,9 @@ import (
 	"iter"
 )
 
-// Minify returns the same JSON value without white space and without the escapes that JSON does
-// not need. It builds no tree, so it takes memory only for the result. A text that is not valid
-// JSON is returned as it is.
+// Minify returns the same JSON value without white space and without the escapes that JSON does not need. It builds no
+// tree, so it takes memory only for a compacted copy and the result. A text that is not valid JSON is returned as it
+// is.
 func Minify(text []byte) []byte {
 	var compact, out bytes.Buffer
 	if json.Compact(&compact, text) != nil {
