@@ -25,9 +25,10 @@ const (
 //   - non-urgent updates of read and delivery cursors;
 //   - updates of the cursor of a webhook that has caught up.
 //
-// Background commands do not count toward overload or the latency metric. Delaying them has two costs. First, a
-// webhook's stored cursor lags by up to 100 ms more, so a failover might repeat the delivery of that many more events.
-// Second, on an idle shard, the next event or timer might be 100 ms late.
+// Background commands do not count toward the node's congestion detection or the latency metric, but they do count
+// toward the queue's limits. Delaying them has two costs. First, a webhook's stored cursor lags by up to 100 ms more,
+// so a failover might repeat the delivery of that many more events. Second, on an idle shard, the next event or timer
+// might be 100 ms late.
 func BackgroundKey(job string) uint64 { return backgroundPrefix | KeyOf("", job)&backgroundJobMask }
 
 // IsBackground reports whether a key is from [BackgroundKey].

@@ -24,8 +24,8 @@
 //
 // Invariants:
 //
-//   - A leader appends commands to the Raft log in the order of Submit, and delivers their outcomes in that order. Each
-//     call gets exactly one outcome.
+//   - A leader appends commands to the Raft log in the order of Submit, and delivers their outcomes in that order,
+//     unless Submit refuses a command at once. Each call gets exactly one outcome.
 //   - A Raft error is never assumed to mean "not applied". A command that Raft accepted but returned no result for
 //     fails with [ErrUncertain].
 //   - A strong read sees every command that any leader acknowledged before the read began.

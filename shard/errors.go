@@ -8,7 +8,8 @@ import (
 )
 
 // ErrOverloaded is the outcome of a command that was refused at once because the queue was full, or because the
-// command's conversation had used up its share of the queue. The command was not proposed.
+// command's conversation had used up its share of the queue. It is also the outcome while the clock is not ready, or
+// while Raft temporarily accepts no entries. The command was not proposed.
 var ErrOverloaded = errors.New("shard: too many commands are waiting")
 
 // ErrUncertain is the outcome of a command that was passed to Raft, but whose result is unknown. The command might

@@ -24,8 +24,8 @@ import (
 //     commands. The wait ends when as many commands are queued as the previous cycle had, or after 1.5 times that
 //     cycle's duration.
 //
-// The priorities decide only when an entry is proposed. The entry takes all waiting commands in their order, and a full
-// entry never waits.
+// The priorities decide only when an entry is proposed. The entry takes as many waiting commands as fit, in their
+// order, and a full entry never waits for a cycle.
 //
 // Each node has its own cycles. Cycles that are synchronised across nodes are slower, because the CPUs idle while all
 // disks sync.
@@ -56,7 +56,7 @@ const (
 	// command in that cycle.
 	minInterval        = 12 * time.Millisecond
 	intervalPerCommand = time.Millisecond
-	// maxInterval bounds every wait, including the wait for a stuck shard.
+	// maxInterval bounds every wait for a cycle, including the wait for a stuck shard.
 	maxInterval = 25 * time.Millisecond
 	// delayPercent bounds how long prompt commands wait after a cycle has ended, as a percentage of that cycle's
 	// duration.

@@ -11,9 +11,9 @@ import (
 )
 
 // TransferLeadership transfers leadership to the given node. If that ID is empty, it picks the most up-to-date
-// follower. Commands submitted during the transfer wait, and then fail with a [NotLeaderError] that names the new
-// leader. No command is lost. On success this replica is no longer the leader, but the new leader might not be the
-// requested node.
+// follower. Commands submitted during the transfer wait. If the transfer succeeds, they then fail with a
+// [NotLeaderError], which names the new leader if that leader is known in time. No command is lost. On success this
+// replica is no longer the leader, but the new leader might not be the requested node.
 func (r *Replica) TransferLeadership(ctx context.Context, to wire.NodeID) error {
 	if err := r.checkLeader(); err != nil {
 		return err

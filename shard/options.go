@@ -77,9 +77,9 @@ type Options struct {
 	// AdmitWhenFull reports whether a command may be proposed even though Full returns true. Default: no command may.
 	AdmitWhenFull func(command []byte) bool
 
-	// Fatal is called with an error after which this replica must not continue. Either the replica's stores failed, or
-	// the replica cannot decode an entry that a newer release wrote. Fatal is expected to stop the process. Default:
-	// panic.
+	// Fatal is called with an error after which this replica must not continue. For example, the replica's stores
+	// failed, or the replica cannot decode an entry that a newer release wrote. Fatal is expected to stop the process.
+	// Default: panic.
 	Fatal func(error)
 
 	// Scrubs reads this replica's state back from disk to check the state; see [OpenScrubber]. [Replica.Close] does not

@@ -51,7 +51,7 @@ func (s *Subject) Sweep(w kernel.Timer) {
 func (s *Subject) Take(o *kernel.OutboxRow) bool { return applyFreed(s, o) }
 
 // version returns the next version of a document. Versions derive from the Raft entry's time and index, so they are not
-// reused even if the document is deleted and created again.
+// reused even if the document is deleted and created again, unless that happens within the same millisecond.
 func (s *Subject) version(old *Document) uint64 {
 	const perMilli = 1 << 10 // distinct versions per millisecond
 	now := s.Monotonic()*perMilli + s.Index%perMilli

@@ -41,7 +41,7 @@ type Save struct {
 	Claims  []Claimed // the claims that reserve new unique values for this object
 	If      uint64    // save only if the object has this version; 0 means any
 
-	Created, Updated int64 // original times of an imported object, in ms since 1970; 0 means now; app only
+	Created, Updated int64 // original times of an imported object, in ms since 1970; 0 means now; app only, but see Large
 
 	// Large enables the rules that format level 10 added, so all nodes must have reached that level. The rules are:
 	//

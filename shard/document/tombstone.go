@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SecretProvenance names the secret (hidden field) that marks an object as imported from another system. Deleting such
-// an object leaves a [Tombstone]. As long as the tombstone exists, a save that sets this secret cannot create the
-// object again. So a repeated import does not restore the deleted object.
+// SecretProvenance names the secret (hidden field) that marks an object as imported from another system. From format
+// level 15 on, deleting such an object leaves a [Tombstone]. As long as the tombstone exists, a save in the mode Create
+// that sets this secret is refused. So a repeated import does not restore the deleted object.
 const SecretProvenance = "provenance"
 
 // KindSetTombstone is the kind of [SetTombstone].

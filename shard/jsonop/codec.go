@@ -39,7 +39,8 @@ func Encode(v any) ([]byte, error) {
 }
 
 // AppendKey appends a comparison key for v. Two values have the same key exactly when they are equal. Numbers are
-// compared by value, however they are written.
+// compared by value, however they are written, with two limits. A number that is not written as an int64 is rounded to
+// a float64. From a magnitude of 2^53 on, such a number never equals one that is written as an int64.
 func AppendKey(b []byte, v any) []byte {
 	switch v := v.(type) {
 	case nil:

@@ -150,7 +150,8 @@ func DecodeCommand(b []byte, newCommand func(Kind) Command) (Header, Command, er
 	return *h, c, nil
 }
 
-// CommandSlot returns the one slot whose rows the command changes.
+// CommandSlot returns the slot whose rows the command changes. For a command that addresses several slots, it returns
+// the first.
 func CommandSlot(h Header, c Command) wire.Slot { return c.Subject().slot(h.App) }
 
 func (s Subject) slot(app wire.AppID) wire.Slot {

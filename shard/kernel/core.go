@@ -39,9 +39,9 @@ import (
 // decoded rows, and their hash chains must match those of the other nodes. BenchmarkColdSend in package state compares
 // the layers.
 //
-// The children of a split inherit all layers, except the decoded rows and the counters in the clients' idempotency
-// keys. After a restart, a merge or a snapshot, a shard loads its layers from the store. A background job then fills
-// the key filter, and reads use the filter for the slots that are already loaded.
+// The children of a split inherit all layers, except the decoded rows, the mirrors and the counters in the clients'
+// idempotency keys. After a restart, a merge or a snapshot, a shard loads its layers from the store. A background job
+// then fills the key filter, and reads use the filter for the slots that are already loaded.
 type Core struct {
 	*Source
 

@@ -27,7 +27,8 @@
 //
 // Invariants:
 //
-//   - A command changes only rows in the one slot that it addresses.
+//   - A command about a subject changes only rows in that subject's slot. A command that addresses slots, such as a
+//     [Sweep], may change several slots of the shard.
 //   - A command whose idempotency key is already stored changes nothing, and returns the result of the first attempt.
 //
 // A durable encoding is extended with a new version, with new flags or, for a command, with trailing fields. The

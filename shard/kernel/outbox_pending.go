@@ -34,9 +34,9 @@ const nearMillis = 60_000
 //   - The row's slot is listed: a query must read that slot from the store.
 //   - The row's slot is held: it has a due timer that a caller has set aside. See [pending.hold].
 type pending struct {
-	// rows counts outbox rows by target block, including uncommitted ones. Only apply uses it.
+	// rows counts outbox rows by target block, including uncommitted ones. Core.mu guards it.
 	rows [targetBlocks]int
-	// allMirrored says that the mirror has every committed outbox row. Only apply uses it.
+	// allMirrored says that the mirror has every committed outbox row. Core.mu guards it.
 	allMirrored bool
 	// firstUncommitted is the earliest due time of any uncommitted timer, or never.
 	firstUncommitted atomic.Int64

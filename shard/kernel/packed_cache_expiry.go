@@ -14,7 +14,8 @@ const (
 )
 
 // Expire drops values that have not been used for 8 to 16 hours. Examples are the rows of inactive users, and rows that
-// a range deletion has made unreachable. One goroutine must call Expire every few seconds.
+// a range deletion has made unreachable. It skips a stripe that is nearly full, which evicts by age instead. One
+// goroutine must call Expire every few seconds.
 //
 // Eight hours is long enough to keep a row overnight. Keeping the row longer would save at most three reads of it from
 // the store each day.

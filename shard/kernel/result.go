@@ -63,7 +63,7 @@ const MaxConversations = 4
 
 const resultVersion = 1
 
-// The bits that say which fields follow, in this order.
+// The bits that say which fields follow. The fields are in this order, except that Users comes after Count.
 const (
 	resultRefusal = 1 << iota
 	resultText

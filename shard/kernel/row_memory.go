@@ -20,7 +20,8 @@ import (
 // commits, for two reasons. First, the filter only gains keys. Second, a cached row is used only if its slot has not
 // been written since the view's commit.
 //
-// Only Apply changes a rowMemory. Each view gets a copy, and adds the rows that it reads to the shared cache.
+// The Core's rowMemory changes only under the Core's lock. Views share a copy, and add the rows that they read to the
+// shared cache.
 type rowMemory struct {
 	applied, chain uint64 // the commit's [Record.Applied] and [Record.Chain], which identify it
 

@@ -7,7 +7,7 @@ import "github.com/cockroachdb/pebble/v2"
 // The reason is build time. When a package imports a type, the compiler follows its fields and method signatures,
 // exported or not, and instantiates the methods of every generic type that it finds. Every package that defines a
 // command imports [Txn]. So one Pebble or btree type in Txn would make some seventy packages compile those libraries'
-// generic code again. In this package, only plain functions may have such types in their signatures.
+// generic code again. No type that such a package can reach may have those types in its fields or method signatures.
 // TestStorageStaysBehindItsOwners checks that.
 //
 // An interface with the DB's methods would also hide the type, but the options and callbacks that are passed to those

@@ -1,8 +1,9 @@
 package kernel
 
 // Subjects is the domain logic on top of a [Core], such as conversations, users and documents. The methods of Subjects
-// run on the goroutine of [Core.Apply], with the Core's lock held. They change rows through the [Txn] that [Open]
-// passed to the constructor of the Subjects.
+// run with the Core's lock held. They run on the goroutine of [Core.Apply], except that a failed [Core.Settle] calls
+// Forget on its caller's goroutine. They change rows through the [Txn] that [Open] passed to the constructor of the
+// Subjects.
 type Subjects interface {
 	// New returns a command to decode into, or nil for an unknown kind. The command is valid only until the next call
 	// of New.

@@ -13,7 +13,7 @@ import (
 )
 
 // Reader reads rows. Queries use a [View], and apply uses the [Txn]. Errors are sticky and reported once at the end, so
-// callers need not check each read. After an error, all rows appear absent.
+// callers need not check each read. After an error, all rows of the store appear absent.
 type Reader interface {
 	// Get returns the row's value, or nil if there is none. The value must not be changed. In apply it is valid only
 	// until the batch is committed, so decoded values must not alias it.

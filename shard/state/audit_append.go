@@ -23,9 +23,9 @@ const (
 type AppendAudit struct {
 	Entries  []AuditEntry
 	FromEdge bool // selects the command kind that edge nodes may propose
-	// Trusted is a time in milliseconds that has certainly passed. The age of audit entries is measured at the earlier
-	// of Trusted and the Raft entry's timestamp, so that a wrong clock cannot delete audit entries early. This field
-	// needs format level 16.
+	// Trusted is a time in milliseconds that has certainly passed. Unless it is 0, the age of audit entries is measured
+	// at the earlier of Trusted and the Raft entry's timestamp, so that a wrong clock cannot delete audit entries
+	// early. This field needs format level 16.
 	Trusted int64 `json:",omitempty"`
 }
 
