@@ -50,7 +50,7 @@ type MemberPage struct {
 	Count    uint32         `json:"count"` // total number of members
 	Exposure state.Exposure `json:"exposure,omitempty"`
 
-	All []state.Joined `json:"all,omitempty"` // result of Members.All; a page with fewer items than the limit is the last
+	All []state.Joined `json:"all,omitempty"` // result of Members.All; a page below both Limit and wire.MaxPageEntries is the last
 }
 
 func (q *Members) answer(e executor, a *Answer) error {

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxWholeBytes is the size limit of an answer if the search allows truncated objects. A truncated object has only the
-// columns (fields) that the search sorts by. The limit is small because a node queries several shards at once, and
-// holds all their answers in memory.
+// maxWholeBytes is the size above which a search truncates objects, if the search allows that. A truncated object has
+// only the columns (fields) that the search sorts by. The limit is small because a node queries several shards at once,
+// and holds all their answers in memory.
 const maxWholeBytes = 1 << 20
 
 // foundObjects collects the first matches of a search in sort order.
@@ -44,7 +44,7 @@ func (f *foundObjects) add(o Object, at where.Place) {
 }
 
 // prune sorts the matches and keeps only the first f.limit of them. If f.mayTruncate is set, the matches that do not
-// fit in half of maxWholeBytes keep only their sort columns.
+// fit in half of maxWholeBytes keep only their sort columns. The first match is exempt.
 func (f *foundObjects) prune() {
 	slices.SortFunc(f.all, func(a, b foundObject) int { return f.order.Compare(a.place, b.place) })
 	clear(f.all[min(len(f.all), f.limit):])

@@ -88,7 +88,7 @@ func (q *Sync) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// state reads a consistent snapshot of a conversation. It retries if the log grew during the read.
+// state reads a conversation. To get a consistent snapshot, it retries if the log grew during the read: see syncTries.
 func (q *Sync) state(e executor, id wire.ConversationID, s *State) error {
 	for try := 1; ; try++ {
 		*s = State{}
@@ -142,7 +142,8 @@ func (q *SyncUnread) read(e executor, id wire.ConversationID, s *State) error {
 }
 
 // shouldNotify reports whether the unread state has changed after q.Since, through a new message, a move of the read
-// cursor, or a recall. If q.Since is 0 or q.All is set, shouldNotify also returns true for any nonzero unread count.
+// cursor, or a recall. If q.All is set, shouldNotify also returns true for any nonzero unread count. If q.Since is 0,
+// it reports only whether the unread count is nonzero.
 func (q *SyncUnread) shouldNotify(e executor, id wire.ConversationID, s *State) (bool, error) {
 	if q.Since == 0 || q.All && s.Unread > 0 {
 		return s.Unread > 0, nil

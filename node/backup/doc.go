@@ -13,9 +13,10 @@
 //   - A location may hold the backups of several clusters. A prune deletes old backups of one cluster. It never deletes
 //     a chunk that a remaining backup needs.
 //   - A cluster's backups are ordered by when they were made, even if a wrong clock gave some of them wrong dates.
-//   - Each shard is saved as of one Raft log entry, at a moment when no row is in transit between two shards.
-//   - Everything that is read is checked against its hash. Each file is stored as 17 stripes, one of which is parity,
-//     so damage that is confined to one stripe can be corrected.
+//   - Each shard is saved as of one Raft log entry. A backup of a running cluster is taken at a moment when no row is
+//     in transit between two shards.
+//   - Every chunk that is read is checked against its hash. Each file other than a lease is stored as 17 stripes with
+//     checksums. One stripe is parity, so damage that is confined to one stripe can be corrected.
 //   - A restore writes through the Raft logs of the target cluster, so the target's nodes and shards can differ from
 //     those of the original cluster. An app becomes visible only when it is completely restored.
 package backup

@@ -17,7 +17,7 @@ import (
 // A backup in progress relies on chunks that no manifest lists yet. A prune (the deletion of old backups and unused
 // chunks) would delete those chunks, so a backup and a prune must not run at the same time. Each operation first writes
 // a lease file into its own directory, and then checks the other operation's directory for leases. If both operations
-// begin at once, both stop.
+// begin at once, at least one of them stops.
 const (
 	createLeaseDir = "running/create"
 	pruneLeaseDir  = "running/prune"

@@ -16,9 +16,10 @@ type Retention struct {
 	// Cluster is the cluster's name, as in [Series.Name]. It may be empty if the location holds the backups of only one
 	// cluster.
 	Cluster string
-	// Keep is the number of good backups to keep. A backup is good if it has all its shards and chunks, and is not
-	// dated after Now. If Keep is 0, all backups of the cluster are deleted. Deleting all of them is allowed only if a
-	// good backup of another cluster remains in the location.
+	// Keep is the number of good backups to keep. A backup is good if it has all its shards and the chunks of its rows
+	// and files, and is not dated in the future (see [InFuture]). If Keep is 0, all backups of the cluster are deleted,
+	// except those that Spare keeps. A prune is refused if it would delete backups and leave no good backup in the
+	// location.
 	Keep int
 	Now  time.Time
 	// Spare, if not nil, returns true for additional backups to keep.

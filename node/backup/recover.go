@@ -28,8 +28,8 @@ func (c *Catalog) OperatorApp() (cluster.App, bool) {
 	return cluster.App{}, false
 }
 
-// CheckComplete fails if a chunk of the backup is missing from the location. It also fails if the backup lacks shards,
-// unless [Options.AllowMissingShards] is set.
+// CheckComplete fails if a chunk of the backup's rows or files is missing from the location. It also fails if the
+// backup lacks shards, unless [Options.AllowMissingShards] is set.
 func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 	if err := a.refuseMissingShards(m); err != nil {
 		return err

@@ -140,8 +140,8 @@ func (a *Archive) refuseMissingShards(m *Manifest) error {
 	return nil
 }
 
-// chooseApps selects the apps to restore. It reads all rows first, so that the restore of an unreadable backup fails
-// before anything in the target cluster has changed.
+// chooseApps selects the apps to restore. It reads all rows first, so that the restore of a backup with unreadable rows
+// fails before anything in the target cluster has changed.
 func (r *restoration) chooseApps(context.Context) error {
 	if community := r.Conversation.Community(); community != "" {
 		return fmt.Errorf("a topic is restored with its community: name %s instead", community)

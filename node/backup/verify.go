@@ -83,8 +83,8 @@ func (v *verification) backup(ctx context.Context, id string) error {
 	return nil
 }
 
-// checkOnce checks a file the first time that a backup needs it, and returns the file's content if the file is
-// readable. Later calls for the same file only add the backup id to the file's damage report, if there is one.
+// checkOnce checks a file the first time that a backup needs it, and returns the content of a readable manifest or
+// chunk. Later calls for the same file only add the backup id to the file's damage report, if there is one.
 func (v *verification) checkOnce(ctx context.Context, name, owner, id string) (data []byte, err error) {
 	d, seen := v.seen[name]
 	if !seen {

@@ -17,8 +17,8 @@ func (c Client) hasAnnouncements() bool { return c.Host.Settings(c.App).Announce
 
 // readRows is like [readStoredRows], but also returns the chat that holds the app's announcements. That chat is always
 // listed as warm. The stored row of a warm chat is not kept current, so the caller must read the conversation itself.
-// The user's slot stores a row for the announcements chat only if the user has pinned the chat, marked it or put it in
-// a folder.
+// The user's slot stores a row for the announcements chat only if the user has pinned the chat, marked it, saved a
+// draft in it or put it in a folder.
 func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	if !c.hasAnnouncements() {
 		return readStoredRows(ctx, c, q)

@@ -46,7 +46,8 @@ func (c *chat) isExcluded(filter state.ChatFilter) bool {
 	return c.gone() || filter.Excludes(&row)
 }
 
-// standing returns the chat's latest activity time and unread counts. The activity time never decreases.
+// standing returns the chat's latest activity time and unread counts. The activity time is never earlier than the
+// row's.
 func (c *chat) standing() state.Standing {
 	if !c.hasPreview() {
 		return c.row.Standing

@@ -185,9 +185,9 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 	return nil
 }
 
-// admit reports whether a peer of the given rank should be followed. At most p.window peers are followed. If that many
-// are followed already, and the given rank is at least the lowest rank among them, admit makes room by switching the
-// lowest-ranked peer to polling.
+// admit reports whether a peer of the given rank should be followed. At most p.window peers are followed, not counting
+// those with rankAlways. If that many are followed already, and the given rank is at least the lowest rank among them,
+// admit makes room by switching the lowest-ranked peer to polling.
 func (p *peerWatch) admit(rank peerRank) bool {
 	if rank == rankPolled || rank == rankAlways || len(p.shown) < p.window {
 		return rank != rankPolled

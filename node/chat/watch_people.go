@@ -16,9 +16,9 @@ import (
 )
 
 // peopleWatch pushes changes of users' profiles and presence to one session. It subscribes to each watched user's
-// profile feed, which is a log of those changes. It sends an event only if the data visible to the session's user has
-// changed. Otherwise the mere arrival of an event would reveal a change of hidden presence. The watch's work runs in
-// steps: see [worker].
+// profile feed, which is a log of those changes. A change causes an event only if the data visible to the session's
+// user has changed. Otherwise the mere arrival of an event would reveal a change of hidden presence. The watch's work
+// runs in steps: see [worker].
 //
 // The watch reads a newly watched user immediately, without waiting for the grant (the confirmation that the
 // subscription has started). The read and the grant each report an offset of the feed. If the two offsets differ, a

@@ -139,7 +139,7 @@ func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
 
 // When a chat changes, each member's watch postpones its read of the chat by a different delay. The delays are spread
 // over a time window. The window's length is delayPerMember times the number of members, up to maxDelay. As a result,
-// joins and reactions in a large group cost about 200 reads a second.
+// joins and reactions in a large group cost about 200 reads a second. The rate grows once the window reaches maxDelay.
 const (
 	delayPerMember = 10 * time.Millisecond
 	maxDelay       = time.Minute

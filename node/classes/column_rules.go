@@ -21,7 +21,8 @@ var (
 
 // Admit applies the rules of a class (a collection of objects) to a new object. It refuses an object that the caller is
 // not allowed to create. Otherwise it returns the default ACL and default values, as changes to apply before the
-// caller's own changes. Every code path that creates an object calls Admit.
+// caller's own changes. Every client request that creates an object must call Admit. Imports and the node's internal
+// writes do not.
 func (c *Classes) Admit(ctx context.Context, v *Visit, class string, changes []data.Change) ([]data.Change, error) {
 	if err := c.may(ctx, v, class, OpCreate); err != nil {
 		return nil, err

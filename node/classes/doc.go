@@ -18,5 +18,6 @@
 //   - Class permissions apply to every caller except the master key.
 //   - A relation is stored as a list of ids inside the object that has the relation, and clients never see that list.
 //     Role membership is the exception: it is stored with each member. See [Roster].
-//   - Every object passes through [Classes.Visible] before it reaches a client.
+//   - Every object's columns pass through [Classes.Visible] before they reach a client, except in an export with the
+//     master key.
 package classes

@@ -29,7 +29,7 @@ const (
 	RuleFields     = "fields"     // columns that need no OpAddFields
 	RuleHidden     = "hidden"     // columns that clients cannot read or query
 	RuleOwnerOnly  = "ownerOnly"  // columns of an account that only its user can read
-	RuleReadOnly   = "readOnly"   // columns that clients cannot write
+	RuleReadOnly   = "readOnly"   // columns that clients cannot write, unless a new object needs them
 	RuleRequired   = "required"   // columns that clients must send with a new object
 	RuleDefaults   = "defaults"   // default values by column, for objects that have no value in that column
 	RuleTypes      = "types"      // types by column; every value that is written must have its column's type
