@@ -80,9 +80,9 @@ func (t *Table) findDomain(name string) int {
 // ClientAddresses returns the addresses to advertise to TLS clients for a node.
 //
 // Clients reject a node whose host name has no public certificate. So once any domain has a certificate, a node without
-// a certificate is advertised under a substitute address. The first choice is another node that has a certificate and
-// the same role (storage or edge). The second choice is a domain that has a certificate. The substitute is never an
-// edge that lacks any of the apps that n serves.
+// a certificate is advertised under a substitute address, if there is one. The first choice is another node that has a
+// certificate and the same role (storage or edge). The second choice is a domain that has a certificate. The substitute
+// is not an edge that lacks any of the apps that n serves, unless n's scope lists that domain.
 //
 // The address of a node behind a proxy is a URL, and is returned unchanged.
 func (t *Table) ClientAddresses(n *Node) Addresses {

@@ -7,7 +7,8 @@ type ConfigureACME struct {
 	// Account replaces the current account, unless this field is zero. If [ACMEAccount.Directory] is unchanged, the
 	// current account's key is kept. If the directory changes, all certificates are ordered again.
 	Account ACMEAccount `json:"account,omitzero"`
-	// Add lists domains to add. If a domain already exists and its last order failed, the order is retried.
+	// Add lists domains to add. If a domain already exists and its last order failed, the order is retried, unless the
+	// CA has rate limited the domain.
 	Add    []string `json:"add,omitempty"`
 	Remove []string `json:"remove,omitempty"`
 	// Renew lists domains to renew now. Domains that the CA has rate limited are skipped.

@@ -64,8 +64,8 @@ func (a *App) Keys() []AppKey {
 	}, a.OlderKeys, a.SigningKeys)
 }
 
-// hasRotatedKeys reports whether a key of the app was ever rotated or added. The first version of the snapshot format
-// ([recordFirst]) cannot represent such an app.
+// hasRotatedKeys reports whether the app has a key that was added after the app's creation. The first version of the
+// snapshot format ([recordFirst]) cannot represent such an app.
 func (a *App) hasRotatedKeys() bool {
 	return a.KeySince != 0 || a.MasterKeySince != 0 || len(a.OlderKeys) > 0 || len(a.SigningKeys) > 0
 }

@@ -64,7 +64,8 @@ func (s checksumLog) GetLog(index uint64, l *raft.Log) error {
 }
 
 // check verifies all entries. Entries up to snapshotIndex are also in a snapshot, so they are allowed to be missing or
-// corrupt. check returns the index of the last corrupt entry up to snapshotIndex, or 0 if there is none.
+// corrupt, but not misplaced ([errMisplaced]). check returns the index of the last corrupt entry up to snapshotIndex,
+// or 0 if there is none.
 func (s checksumLog) check(snapshotIndex uint64) (lastCorrupt uint64, err error) {
 	first, err := s.FirstIndex()
 	if err != nil {

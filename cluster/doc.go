@@ -20,7 +20,8 @@
 //     whenever the ranges change.
 //   - Each change to a placement increments its version, and is a compare-and-swap on that version. If two changes
 //     race, one is refused.
-//   - A retried command is a no-op or is refused. It never takes effect twice.
+//   - A retried command is a no-op or is refused. The exception is a command that overwrites
+//     a value, such as [PutSetting]. Its retry also overwrites a change that was made in between.
 //   - Apply is deterministic: no clock, no randomness, no I/O. An unknown command stops the node before it can diverge
 //     from the others.
 //   - The table's index never decreases. A snapshot, whether local or from the leader, never replaces a newer snapshot

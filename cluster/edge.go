@@ -18,8 +18,8 @@ const maxRemovedEdges = 100_000
 type Edge struct {
 	Node
 
-	// Host is the name or address that the edge joined with. The edge's client-facing certificates are issued only for
-	// this host.
+	// Host is the name or address that the edge joined with. The cluster's own CA issues the edge's client-facing
+	// certificates only for this host.
 	Host string `json:"host"`
 	// JoinID is a copy of [Join.Store], the ID that the edge sent when it joined. A Join with the same ID is a retry.
 	JoinID string `json:"join_id,omitempty"`

@@ -24,7 +24,8 @@ type Placement struct {
 	Seats map[wire.NodeID]uint32 `json:"seats,omitempty"`
 	// Target lists the voters that the current move will end with, sorted.
 	Target []wire.NodeID `json:"target,omitempty"`
-	// Pinned is true if an operator chose this placement. Rebalancing does not change it.
+	// Pinned is true if an operator chose this placement. Automatic balancing does not move it. The [Rebalance]
+	// operation unpins it.
 	Pinned bool `json:"pinned,omitempty"`
 }
 

@@ -29,8 +29,8 @@ const maxTransfers = 4
 // Plan returns the leadership transfers to perform; [Arrange] plans everything else. It is a pure function that visits
 // shards in id order. It returns nothing if leaders are already balanced.
 //
-// A shard should be led by its placement's preferred node. If that node is not ready, the current leader stays, unless
-// it leads at least two more shards than some ready voter.
+// A shard should be led by its placement's preferred node. If that node is not fit to lead (see [World.fitToLead]), the
+// current leader stays, unless it leads at least two more shards than some voter that is fit to lead.
 func Plan(w World) []Step {
 	shards := slices.Clone(w.Table.Shards())
 	slices.SortFunc(shards, func(a, b Shard) int { return int(a.ID) - int(b.ID) })
@@ -99,7 +99,7 @@ func leastLed(s *Shard, ready []wire.NodeID, led map[wire.NodeID]int) (wire.Node
 
 // balanceLeaders assigns a preferred leader to each shard that has none. Once every shard has a preferred leader,
 // balanceLeaders evens out the number of shards that prefer each node. If one node is preferred by at least two more
-// shards than another node, one of the first node's shards gets a different preferred leader.
+// shards than another node, one of the first node's unpinned shards gets a different preferred leader, if possible.
 func (a *planner) balanceLeaders() (commands []Command) {
 	led := a.Table.rec.preferredLeaderCounts()
 	for s := range a.shards() {

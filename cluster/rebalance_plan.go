@@ -18,7 +18,7 @@ const baseMoves, movesPerNode = 4, 2
 // state has changed since it was planned. Stale commands from a deposed leader are therefore harmless.
 //
 // The [Table] holds the desired state, with a [Placement] for each shard. Moving a replica takes four changes to the
-// placement. Each change waits until the shard's leader has reconfigured Raft for the previous one:
+// placement's members. Each change waits until the shard's leader has reconfigured Raft for the previous one:
 //
 //  1. Add the new replica without a vote.
 //  2. Promote it.

@@ -83,7 +83,8 @@ type Node struct {
 	Heir      wire.NodeID `json:"heir,omitempty"` // while draining: the node that should receive its replicas
 }
 
-// Addresses holds a node's addresses, each as host:port. An address is empty if the node has no such listener.
+// Addresses holds a node's addresses, each as host:port. The HTTP address of a node behind a proxy is a URL instead. An
+// address is empty if the node has no such listener.
 type Addresses struct {
 	Peer   string `json:"peer,omitempty"`   // other nodes, TCP
 	HTTP   string `json:"http,omitempty"`   // clients, TCP

@@ -25,8 +25,8 @@ func (a *planner) extend(s *Shard, target []wire.NodeID, wantCount int) []wire.N
 
 // trim returns the voters that the shard has or is moving to, reduced to the configured number of replicas. It keeps
 // the surplus replicas as long as a voter is copying uploaded files, because the surplus replicas might hold the only
-// other copies of those files. If [SettingReplicas] is unset, the shard keeps the number of replicas from
-// [Bootstrap.Replicas].
+// other copies of those files. If [SettingReplicas] is unset, trim removes nothing, so a shard keeps a larger number of
+// replicas from [Bootstrap.Replicas].
 func (a *planner) trim(s *Shard) []wire.NodeID {
 	target := s.Placement.goal()
 	if a.Table.Setting(SettingReplicas) == "" || slices.ContainsFunc(filterNodes(target, s.Placement.votes), a.copiesFiles) {

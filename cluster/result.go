@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Refusal is the reason why a command was rejected. All replicas agree on it.
+// Refusal is the reason why a command was rejected. If the command was committed, all replicas agree on it.
 type Refusal string
 
 // The refusals. An empty Refusal means that the command succeeded.

@@ -92,7 +92,7 @@ func (t *Table) Node(id wire.NodeID) (Node, bool) {
 	return t.rec.Nodes[i], true
 }
 
-// Nodes returns all nodes, removed ones too, sorted by id.
+// Nodes returns all storage nodes, removed ones too, sorted by id.
 func (t *Table) Nodes() []Node { return t.rec.Nodes }
 
 // App returns an app by its id.
@@ -104,7 +104,7 @@ func (t *Table) App(id wire.AppID) (App, bool) {
 	return t.rec.Apps[i], true
 }
 
-// Apps returns all apps, sorted by id.
+// Apps returns all apps that are not closed, sorted by id.
 func (t *Table) Apps() []App { return t.rec.Apps }
 
 // Setting returns the value of a setting, or "" when it is not set.

@@ -16,8 +16,9 @@ const SettingUpgradeHold = "upgrade.hold"
 // UpgradeHeld reports whether [SettingUpgradeHold] is on.
 func UpgradeHeld(t *Table) bool { return t.Setting(SettingUpgradeHold) == "on" }
 
-// guardLevel refuses a command that would lower the cluster's format level, or raise the level while
-// [SettingUpgradeHold] is on. The check is needed because the sender might have built the command from a stale [Table].
+// guardLevel refuses an announcement or a change of a node's state that would lower the cluster's format level, or
+// raise the level while [SettingUpgradeHold] is on. The check is needed because the sender might have built the command
+// from a stale [Table].
 //
 // The state machine cannot do this check when it applies the command, because replicas on older releases would skip the
 // check and diverge. So the leader's proposer goroutine does the check. That goroutine commits one command at a time,

@@ -167,7 +167,7 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 }
 
 // hostsOf returns the host names and addresses in the certificate at path, so that a renewed certificate can have the
-// same ones. It returns nil if the file does not exist, or if another CA issued the certificate.
+// same ones. It returns nil if the file does not exist, or if a CA with another name issued the certificate.
 func hostsOf(ca *transport.CA, path string) ([]string, error) {
 	if !exists(path) {
 		return nil, nil

@@ -21,8 +21,8 @@ func readConfig(path string) (node.Config, error) { return loadConfig(path, file
 // variables. Relative paths are resolved against the file's directory. The parameter flagDir is the value of --dir, if
 // any.
 //
-// If the configuration is invalid, the error lists every problem. That includes problems with the files that the
-// configuration refers to, such as certificates.
+// If the configuration parses but is invalid, the error lists every problem. That includes problems with the files that
+// the configuration refers to, such as certificates.
 func loadConfig(path, flagDir string) (_ node.Config, err error) {
 	var text []byte
 	var cfg node.Config

@@ -48,9 +48,9 @@ func applyEnvironment(cfg *node.Config) error {
 }
 
 // clearEnvironment zeroes each key whose environment variable is set, except the keys that identify the node and its
-// cluster. A joining node receives its configuration from another node, and calls clearEnvironment before storing that
-// configuration. Otherwise secrets would be written to disk. The stored values would also take effect if the variables
-// were later removed.
+// cluster. A node that joins through seeds receives its configuration from another node, and calls clearEnvironment
+// before storing that configuration. Otherwise secrets would be written to disk. The stored values would also take
+// effect if the variables were later removed.
 func clearEnvironment(cfg *node.Config) {
 	original := *cfg
 	for _, key := range configKeys(cfg) {

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// consoleLinkTTL is how long a console sign-in link is valid.
+// consoleLinkTTL is how long a key that [profile.ordinaryLinkKey] creates for a console sign-in link is valid.
 const consoleLinkTTL = 24 * time.Hour
 
 type consoleCmd struct {

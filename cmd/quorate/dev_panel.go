@@ -72,7 +72,7 @@ func (n *devNode) describe(status *node.Status, shard *node.ShardStatus) panelNo
 }
 
 // nodeAction returns a handler that calls the given function for the node that the URL path names. Actions run one at a
-// time, and never after shutdown has begun.
+// time, and never after the shutdown has begun to stop the nodes.
 func (d *devCluster) nodeAction(act func(context.Context, *devNode) error) http.HandlerFunc {
 	return func(rw http.ResponseWriter, r *http.Request) {
 		select {

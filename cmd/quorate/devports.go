@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// checkPorts returns an error if one of the nodes' ports is in use. It runs before any node starts.
+// checkPorts returns an error if one of the nodes' TCP ports is in use. It runs before any node starts.
 func (d *devCluster) checkPorts(ctx context.Context) error {
 	var lc net.ListenConfig
 	for _, p := range slices.Concat(d.layout.storageNodes, d.layout.edges) {

@@ -14,8 +14,8 @@ import (
 const (
 	// collectionSeconds is the target interval between garbage collections on a busy node.
 	collectionSeconds = 10
-	// Headroom is how much garbage is allowed to accumulate between collections. It is at most 1/headroomShare of the
-	// node's memory, and at most maxHeadroom bytes.
+	// Headroom is how much garbage is allowed to accumulate between collections. GOGC is raised above its default only
+	// as long as the headroom is at most 1/headroomShare of the node's memory, and at most maxHeadroom bytes.
 	headroomShare, maxHeadroom = 128, 512 << 20
 	// GOGC is capped too. GOGC is a percentage of the live heap, and that heap can grow before the next adjustment.
 	// With a very high GOGC, the headroom would then grow far beyond its limits.

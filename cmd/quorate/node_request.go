@@ -42,8 +42,8 @@ type nodeRequest struct {
 	respondedBy *string // if not nil, receives the base URL of the server that responded
 }
 
-// isAdmin reports whether the request goes to the admin API. In that API, status 403 always means that the key does not
-// belong to the operator app, the app whose master key administers the cluster.
+// isAdmin reports whether the request goes to the admin API. If a storage node answers such a request with status 403,
+// a master key does not belong to the operator app, the app whose master key administers the cluster.
 func (q nodeRequest) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
 
 func (q nodeRequest) recordResponder(base string) {
