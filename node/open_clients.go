@@ -28,7 +28,7 @@ type nativeBackend struct {
 	*operations.Dispatcher
 }
 
-// serveClients opens the listeners for clients. It is the last step before a node serves.
+// serveClients opens the listeners for clients. The parts that serve clients must already be open.
 func (n *Node) serveClients(ctx context.Context) error {
 	backend, opts := &nativeBackend{n.sessions, n.dispatcher}, n.env.Sessions.WithDefaults()
 	opts.Renew, opts.Scheduler = sessions.RenewInterval, n.load.Scheduler()

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// useClusterTime replaces the system clock with the cluster's time for all parts of the node. Package clustertime
-// derives that time by comparing the nodes' clocks.
+// useClusterTime replaces the system clock in n.env with the cluster's time. Package clustertime derives that time by
+// comparing the nodes' clocks.
 func (n *Node) useClusterTime() {
 	last, err := clustertime.Load(n.env.FS, n.cfg.Dir)
 	if err != nil {
@@ -52,7 +52,7 @@ func (n *Node) isOnlyVoter() bool {
 }
 
 // confirmTime handles "quorate cluster confirm-time". After a clock jump, the nodes pause jobs that delete by age, such
-// as retention. This call records on all nodes that the operator has checked the time, so those jobs resume.
+// as retention. This call records on all reachable nodes that the operator has checked the time, so those jobs resume.
 func (n *Node) confirmTime(ctx context.Context, callerTime time.Time) error {
 	if err := n.clockMonitor.Confirm(callerTime); err != nil {
 		return err

@@ -48,7 +48,7 @@ func (n *Node) updatePeerList(t *cluster.Table) {
 	})
 }
 
-// openMux listens on the peer port, and starts the multiplexer that carries all traffic between nodes.
+// openMux listens on the peer port, and starts the multiplexer that carries the RPCs and Raft messages between nodes.
 func (n *Node) openMux(ctx context.Context) error {
 	listener, err := n.env.Nodes.Listen(ctx)
 	if err != nil {

@@ -67,7 +67,8 @@ func (n *Node) verifyChecksums(context.Context) error {
 	return nil
 }
 
-// admitStore waits until the peers confirm that this data directory is the one that they expect for this node.
+// admitStore waits until this data directory is accepted for this node. The decision is based on the directory's
+// identity and on the responses of the peers that can be reached.
 func (n *Node) admitStore(ctx context.Context) error { return n.store.Admit(ctx, n.parts.failed) }
 
 // compareMeta compares the digest of this node's cluster metadata with the digests that the other nodes report in their

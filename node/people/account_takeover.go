@@ -14,8 +14,9 @@ import (
 // The file decides who controls the account once the real owner of an address appears. In all functions, the parameter
 // column names the account's field that holds the address: columnPhone or columnEmail.
 
-// isProven reports whether the account's user has proved that they own an address, either by verifying it while signed
-// in or by signing in with it. A verification without a session does not count.
+// isProven reports whether the account's user has proved that they own an address: by verifying it while signed in, or
+// by using it to sign in or to reset the password. An address that the master key or an import marked as verified
+// counts too. A verification without a session does not count.
 func isProven(o *data.Object, column string) bool {
 	clicked := o.Secrets[secretClicked+column]
 	return string(o.Columns[verifiedColumn(column)]) == "true" && (clicked == nil || string(clicked) != string(o.Columns[column]))

@@ -99,7 +99,8 @@ func columnsOf(q *request) (map[string]json.RawMessage, error) {
 }
 
 // makeObject creates an object. It ignores the parameter "where", which SDKs send with every conditional save: the
-// condition applies to the stored object, and none exists yet.
+// condition applies to the stored object, and none exists yet. For an installation it refuses "where", because that
+// request might change an existing object.
 func makeObject(q objectRequest) (any, error) {
 	if q.class == classes.InstallationClass && q.query.Has("where") {
 		return nil, badRequest(codeOther, "a POST may change a known installation, so it takes no where: use PUT with its id")

@@ -25,7 +25,8 @@ func operatorKeyOf(r *http.Request) (string, bool) {
 	return key, ok && operatorkey.Is(key)
 }
 
-// identifyOperator gives an operator key the rights of the master key, in the app that the request names.
+// identifyOperator gives an operator key the rights of the master key, in the app that the request names. It refuses a
+// read-only key if the request changes data or reads secrets.
 func (q *request) identifyOperator(secret string) error {
 	key, err := q.handler.operators(q.ctx(), secret)
 	if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeUnauthenticated {

@@ -12,8 +12,8 @@ import (
 )
 
 // This file applies class permissions to requests. A class is LeanCloud's term for a table of objects, and its
-// permissions say who may read or write those objects. Every stored object in a response passes through
-// objectRequest.document or objectRequest.account.
+// permissions say who may read or write those objects. The methods objectRequest.document and objectRequest.account
+// reduce a stored object to the caller's view. An export, which needs the master key, bypasses them.
 
 // newObjectRequest looks up the caller, and returns the objectRequest for a class.
 func newObjectRequest(q *request, class string) (objectRequest, error) {

@@ -32,9 +32,9 @@ func (t keyTree) add(path string) {
 	}
 }
 
-// projection is the parsed parameter "keys", which selects the fields of a response: "a,b.c" keeps only those paths,
-// and "-a,-b.c" omits them. A path can traverse objects, lists of objects, and pointers that the parameter "include"
-// has replaced with their objects.
+// projection is the parsed parameter "keys", which selects the fields of a response: "a,b.c" keeps only those paths and
+// built-in fields such as objectId, and "-a,-b.c" omits those paths. A path can traverse objects, lists of objects, and
+// pointers that the parameter "include" has replaced with their objects.
 type projection struct {
 	only, without keyTree
 	budget        *budget.Budget

@@ -26,8 +26,8 @@ func schemaRoutes() []route {
 	}
 }
 
-// systemClasses returns LeanCloud's built-in classes that are stored as objects. Other classes whose names begin with
-// an underscore are hidden from apps.
+// systemClasses returns LeanCloud's built-in classes that are stored as objects. Other stored classes whose names begin
+// with an underscore are hidden from apps.
 func systemClasses() []string {
 	return []string{people.Class, classes.RoleClass, classes.PermissionClass, classes.InstallationClass, files.Class}
 }

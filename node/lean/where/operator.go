@@ -100,7 +100,7 @@ func (p *parser) allOf(at path, arg any, depth int) (condition, error) {
 	return append(each, contained), err
 }
 
-// isRegex reports whether an object has $regex, and no other operator.
+// isRegex reports whether an object has $regex, and no other key except $options.
 func isRegex(ops map[string]any) bool {
 	return ops["$regex"] != nil && (len(ops) == 1 || len(ops) == 2 && ops["$options"] != nil)
 }
