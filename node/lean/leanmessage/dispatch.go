@@ -203,8 +203,8 @@ func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.Gener
 	return encode(out)
 }
 
-// refuse answers a command with an error. The error is addressed to the session that the command names or, if it names
-// none, to the socket's first session.
+// refuse answers a command with an error. The error is addressed to the session that the command names. If the command
+// names none and is not session/open, the error is addressed to the socket's first session.
 func (s *socket) refuse(in *leanpb.GenericCommand, e *Error) {
 	peer := in.GetPeerId()
 	if c := s.sessionOf(in); peer == "" && c != nil && opOf(in) != opOpen {

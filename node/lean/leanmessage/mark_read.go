@@ -15,7 +15,7 @@ import (
 const endOfTime = 1 << 47
 
 // read marks messages as read by the user. There is no reply. Instead, the new unread count is sent to all the user's
-// sessions.
+// sessions that use unread counts.
 func read(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
 	for _, p := range readPositions(in.GetReadMessage()) {
@@ -84,8 +84,8 @@ func validMessageID(mid string) wire.MessageID {
 	return wire.MessageID(mid)
 }
 
-// markRead moves the user's read cursors. When a cursor moves, all the user's sessions are notified. This session is
-// sent its unread counts even if no cursor moved.
+// markRead moves the user's read cursors. When a cursor moves, all the user's sessions that use unread counts are
+// notified. If this session uses unread counts, it is sent them even if no cursor moved.
 func (c *client) markRead(ctx context.Context, positions []resolvedPosition) {
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()

@@ -246,7 +246,7 @@ func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
 	c.retry(ctx, func(ctx context.Context) error { return c.followAll(ctx, []*followedLog{l}) })
 }
 
-// retry calls attempt until it succeeds or fails permanently. It returns false if ctx ends first.
+// retry calls attempt until it succeeds or fails with [tail.ErrTooMany]. It returns false if ctx ends first.
 func (c *client) retry(ctx context.Context, attempt func(context.Context) error) bool {
 	for ctx.Err() == nil {
 		change, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)

@@ -25,7 +25,7 @@ type Options struct {
 	WriteTimeout time.Duration
 	// RequestTimeout bounds one command. Default 10s, which is the shortest timeout among the clients.
 	RequestTimeout time.Duration
-	// TokenLife is how long a session token is valid. Default 24h.
+	// TokenLife is the longest time for which a session token is valid. An app's settings can shorten it. Default 24h.
 	TokenLife time.Duration
 	// MaxInFlight is how many of a socket's commands may be awaiting a reply. At the limit, the frontend stops reading
 	// from the socket. Default 64.

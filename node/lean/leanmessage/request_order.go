@@ -27,12 +27,12 @@ type requests struct {
 	lastQuery  time.Time          // when the last conversation query was answered; guarded by mu
 }
 
-// updateGap is the minimum time between a reply and certain later frames. It is needed because the JavaScript SDK
-// processes frames concurrently if it reads them together. It applies in two cases:
+// updateGap is the delay between a reply and certain later frames. It is needed because the JavaScript SDK processes
+// frames concurrently if it reads them together. It applies in two cases:
 //
 //   - An update is a request that sets a conversation's attributes. The update's push goes to the socket's other
 //     sessions this long after the update's reply. Otherwise those sessions would see the update before the app's SDK
-//     call that made it had returned.
+//     call that made it had returned. A later reply can end this delay early: see [outbox.answer].
 //   - A change is any request marked turnChange, such as an update or a request that adds or removes members. A change
 //     does not start until this long after the reply to a conversation query. Otherwise the query's stale result might
 //     revert the change in the client's cache.

@@ -88,8 +88,8 @@ func callerOf(q *request) (data.Asker, error) {
 	return by, err
 }
 
-// mayContinue returns an error if the next subrequest must not start. A running subrequest is never interrupted in the
-// middle of a write.
+// mayContinue returns an error if the next subrequest must not start. The check is made between subrequests, so it
+// never interrupts one in the middle of a write.
 func (r *batchRun) mayContinue() error {
 	switch {
 	case r.size > maxBatchResponse:

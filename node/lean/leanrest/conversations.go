@@ -222,8 +222,9 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 }
 
 // savedConversation returns the response to a write. By default the response is the argument short. It is the whole
-// conversation if the request sets the parameter "fetchWhenSave" or "new". savedConversation never fails, because the
-// write has succeeded and a client would repeat the write after an error.
+// conversation if the request sets the parameter "fetchWhenSave" or "new", unless the caller is write-only or the read
+// fails. savedConversation never fails, because the write has succeeded and a client would repeat the write after an
+// error.
 func (q *request) savedConversation(id wire.ConversationID, short map[string]any) any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
 		if whole, err := q.boolean(name); err != nil || !whole || q.writeOnly {

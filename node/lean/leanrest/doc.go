@@ -11,7 +11,7 @@
 // with LeanCloud's codes. The package stores nothing: every change and query goes
 // through [frontend.Host].
 //
-// Invariants: except on a few public routes, nothing is done until the request has presented one of its app's keys.
-// Operations meant for the app's server need the master key. A path without a route gets an error, never an empty
-// success.
+// Invariants: except on a few public routes, nothing is done until the request has presented one of its app's keys or
+// an operator key. Operations meant for the app's server need the master key or an operator key. A path without a route
+// gets an error, never an empty success, unless the request is a CORS preflight or is proxied to the app's own server.
 package leanrest

@@ -33,7 +33,7 @@ type sessionEnder struct {
 
 // endAll ends the messaging sessions whose client id is the account's id, and invalidates the credentials that opened
 // those sessions. If the user's shard is unavailable, endAll retries in the background until it succeeds or the node
-// stops.
+// stops. It does not retry if maxPendingSignOuts sign-outs are being retried already.
 func (s *sessionEnder) endAll(ctx context.Context, app wire.AppID, id string) {
 	h := kernel.Header{App: app, Token: kernel.Token{Random: randomText()}} // the token is an idempotency key, so that a retry does not end sessions that opened after the first attempt
 	done := func(ctx context.Context) bool {

@@ -64,7 +64,7 @@ const (
 type failure struct {
 	status, code int
 	text         string
-	after        time.Duration // the Retry-After delay; 0 if a retry would not help
+	after        time.Duration // the Retry-After delay; 0 omits that header
 }
 
 func (f *failure) Error() string { return fmt.Sprintf("%d: %s", f.code, f.text) }

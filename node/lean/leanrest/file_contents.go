@@ -41,7 +41,7 @@ const (
 	// delay, so a slot is likely to be free by then.
 	busyRetryAfter = 2 * time.Second
 
-	// cacheForever is the Cache-Control of a file: its content never changes.
+	// cacheForever is the Cache-Control of a file: its content never changes, unless an import replaces it.
 	cacheForever = "public, max-age=31536000, immutable"
 )
 

@@ -22,7 +22,8 @@ import (
 // their own.
 
 // authorize refuses a download whose URL lacks the file's token. The error is the same as for a file that does not
-// exist.
+// exist. The file's token is not needed if the file was found by its key, if the URL has a valid export token, or if
+// the file is a legacy file and the setting files.id-urls is on.
 func (c *contentServer) authorize(r *http.Request, object *data.Object, at files.Place) error {
 	requested, byID := fileurl.Parse(r.URL.Path, at.ID)
 	if !byID { // the URL has no file id: the file was found by its key, under one of the app's domains

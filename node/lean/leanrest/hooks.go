@@ -289,7 +289,7 @@ func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) 
 		if now != nil {
 			o.Secrets = now.Secrets
 		}
-		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // only the verification hooks receive the account with its session token
+		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // only the verification hooks receive the session token in call.Object
 			delete(call.Object, "sessionToken")
 		}
 	}

@@ -91,9 +91,9 @@ func invalidSessionToken(reason error) *failure {
 
 // signAccount issues a login signature for the user of an account session.
 //
-// An error response crashes Android apps. So if the account session has ended, a POST (which is what SDKs send) gets an
-// invalid signature instead of an error. If the app does not require signatures, the user can still sign in with that
-// signature. If the app does require them, the sign-in fails with an ordinary error.
+// An error response crashes Android apps. So if the account session has ended or cannot be checked, a POST (which is
+// what SDKs send) gets an invalid signature instead of an error. If the app does not require signatures, the user can
+// still sign in with that signature. If the app does require them, the sign-in fails with an ordinary error.
 func signAccount(q *request, token string, now int64) (any, error) {
 	v := anonymousVisit(q)
 	u, err := q.handler.people.Session(q.ctx(), v, token)

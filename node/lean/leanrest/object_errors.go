@@ -98,7 +98,8 @@ func aclFailed(at data.Place, err error) error {
 }
 
 // missingObject returns the response for an object that does not exist, or that the caller may not read. The response
-// is {}, or null inside a batch. It returns an error only if the class does not exist.
+// is {}, or null inside a batch. It returns an error only if the class does not exist, or if the lookup of the class
+// fails.
 func (q objectRequest) missingObject() (any, error) {
 	exists, err := q.classes.Exists(q.ctx(), q.visit, q.class)
 	if err == nil && !exists {
