@@ -5,6 +5,6 @@
 // fetch each node's counts before and after a run, and combine them.
 //
 // The buckets cover durations from a nanosecond to 18 minutes. A bucket's width is at most 1/64 of the durations in it,
-// and a percentile is reported as the upper bound of its bucket. So a reported percentile is at most 1.6 % above the
-// true value, and never below it.
+// and a percentile is reported as the upper bound of its bucket. So within that range, a reported percentile is at most
+// 1.6 % above the true value, and never below it.
 package histogram

@@ -46,5 +46,6 @@ func (r Replica) Transfer(ctx context.Context, to wire.NodeID) error {
 	return r.h.Raft.TransferLeadership(ctx, to)
 }
 
-// Snapshot makes the replica's state durable, and deletes the Raft log entries that the state includes.
+// Snapshot makes the replica's state durable, and truncates the Raft log. Some recent entries are kept for lagging
+// followers.
 func (r Replica) Snapshot(ctx context.Context) error { return r.h.Raft.Snapshot(ctx) }

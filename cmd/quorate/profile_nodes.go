@@ -38,7 +38,7 @@ func nodeURLs(s *node.Status, via string) (urls []string) {
 	return urls
 }
 
-// transportSecurity ranks how secure a URL is: 2 for TLS, 1 for plain HTTP on loopback, and 0 for plain HTTP on a
+// transportSecurity ranks how secure a URL is: 2 for HTTPS, 1 for plain HTTP on loopback, and 0 for plain HTTP on a
 // network.
 func transportSecurity(server string) int {
 	switch u, err := url.Parse(server); {

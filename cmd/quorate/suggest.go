@@ -33,7 +33,7 @@ func suggestCommand(err error) error {
 
 // nearestCommands searches the commands below parent for the names with the smallest edit distance from word. It
 // returns the quoted paths of those commands. In a tie, it keeps the least nested commands. It ignores names that need
-// more than one edit for every three letters of word.
+// more than one edit for every three letters of word. A name that begins with word counts as at most one edit.
 func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 	var best []int
 	for _, n := range commands(parent)[1:] {

@@ -12,7 +12,7 @@ import (
 // names and values. Beyond this limit, a new version evicts an arbitrary one.
 const maxCachedSettings = 4096
 
-// settingsIdleTime is the minimum time that a version stays cached after its last use.
+// settingsIdleTime is the minimum time that a version stays cached after its last use, unless the cache is full.
 const settingsIdleTime = time.Minute
 
 // settingsCache memoizes the parsing of settings, which takes hundreds of allocations. The cache key is derived from

@@ -20,10 +20,10 @@ var ErrPending = errors.New("the service has not answered yet")
 // LookAheader is a [Sink] with independent recipients, such as a push service. When an entry cannot be delivered to one
 // recipient, the sink can look ahead, so that the other recipients still get the later entries.
 type LookAheader interface {
-	// LookAhead is called after each failed delivery attempt. The parameter `failed` is the offset of the entry that
-	// was not delivered. The parameter `later` yields the newest entries after that offset, in order. LookAhead returns
-	// the longest acceptable delay before the next attempt. If wantsNew is true, each new entry causes another attempt,
-	// even during the backoff.
+	// LookAhead is called after a failed delivery attempt, but not after the failed retry of a dead letter. The
+	// parameter `failed` is the offset of the entry that was not delivered. The parameter `later` yields the newest
+	// entries after that offset, in order. LookAhead returns the longest acceptable delay before the next attempt. If
+	// wantsNew is true, each new entry causes another attempt, even during the backoff.
 	//
 	// The entries that LookAhead gets do not count as delivered. So the sink gets them again, and must remember which
 	// of them it has already sent.

@@ -1,8 +1,8 @@
 // Package fileowner changes the owner of files that root creates, so that the user who runs the node can use them. It
-// does nothing unless the process runs as root.
+// changes no owner unless the process runs as root, except that [Owner.Give] leaves that check to its caller.
 //
 // The node's user could plant symbolic links in the node's directories to make root change other files. So this package
-// never follows links in those directories.
+// does not follow the links inside a directory that it is given. It does follow links in the path of that directory.
 package fileowner
 
 import (

@@ -14,7 +14,7 @@ const everybody = "*"
 type ACL map[string]map[string]bool
 
 // Granted parses an ACL. It omits rights whose value is false. If "*" has a right, Granted also omits that right for
-// all other holders. Malformed input grants nothing.
+// all other holders. Invalid JSON and malformed entries grant nothing.
 func Granted(value json.RawMessage) ACL {
 	var stated map[string]map[string]any
 	_ = json.Unmarshal(value, &stated)

@@ -23,7 +23,8 @@ type FileFacts struct {
 }
 
 // Correct replaces the file metadata in a message's body with the stored values. Fields that the sender omitted stay
-// omitted. Fields for which no value is stored keep the sender's values.
+// omitted. Fields of a known upload for which no value is stored keep the sender's values. An unknown file loses its
+// metadata.
 func (f FileFacts) Correct(body []byte) []byte {
 	return rewriteParts(body, func(t *typed) {
 		if t.File != nil && t.File.ID != "" {

@@ -17,7 +17,7 @@ type ClassList map[string]Columns
 // Columns maps a class's column names to their types.
 type Columns map[string]leandoc.ColumnType
 
-// maxClasses bounds the size of an answer, because any client can create classes.
+// maxClasses bounds the size of an answer, because by default any client can create classes.
 const maxClasses = 10_000
 
 func (*Classes) answer(e executor, a *Answer) error {

@@ -34,8 +34,8 @@ const (
 
 // Find is a search for conversations that match a [where] condition. It searches either the conversations in the field
 // Of or the whole shard. Temporary conversations are found only if Temporary is set. A non-member sees only what the
-// conversation's [state.Exposure] allows. A non-member never sees the conversation's last message, or which members
-// have muted the conversation.
+// conversation's [state.Exposure] allows. A non-member never sees which members have muted the conversation, and sees
+// the last message only if they are allowed to read the conversation.
 //
 // Conditions and results treat a conversation as a JSON object, whose fields are called columns.
 type Find struct {

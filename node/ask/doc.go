@@ -9,8 +9,8 @@
 //
 // Invariants:
 //
-//   - A user sees only the data that they are allowed to read. An empty user ID stands for the app, which sees all its
-//     data.
-//   - For each conversation, an answer is a consistent snapshot. The answer includes the offset that the conversation's
-//     log had in that snapshot.
+//   - A user sees only the data that they are allowed to read. The exceptions are [Kinds] and [Outlets], which check no
+//     permission. An empty user ID stands for the app, which sees all its data.
+//   - The reads of one query do not share a snapshot, so an answer can include changes that were applied while the
+//     query ran.
 package ask

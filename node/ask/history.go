@@ -38,9 +38,9 @@ type HistoryPage struct {
 type Message struct {
 	*state.Message
 
-	// AckAt and ReadAt are the times at which the recipient's delivery cursor and read cursor passed the message, in
-	// milliseconds since 1970. Each is 0 if its cursor has not passed the message, or if the conversation has more than
-	// two members.
+	// AckAt and ReadAt are the times at which the recipient's delivery cursor and read cursor last moved, in
+	// milliseconds since 1970. Each is 0 if its cursor has not passed the message, if the conversation has no receipts
+	// or more than two members, or if the query selects messages by ID.
 	AckAt  int64 `json:",omitempty"`
 	ReadAt int64 `json:",omitempty"`
 }
