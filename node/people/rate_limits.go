@@ -17,7 +17,7 @@ import (
 
 const codeInterval = time.Minute // minimum time between two codes for one phone number or e-mail address
 
-// These errors come with a [ratelimit.ExceededError].
+// These errors come with a [ratelimit.ExceededError]. ErrTooManyCodes can come with a [LockedError] instead.
 var (
 	ErrTooManySignUps = errors.New("too many sign-ups")
 	ErrTooManyCodes   = errors.New("too many codes")

@@ -60,8 +60,9 @@ func (d *draft) skipSameAddresses(o *data.Object) {
 	}
 }
 
-// relink applies the changes in d to an account's third-party logins. If the user gains another way to sign in, relink
-// also removes their anonymous login, so that the anonymous id no longer gives access to the account.
+// relink applies the changes in d to an account's third-party logins. If d adds a login that is not anonymous, or sets
+// a username and a password and adds no login, relink also removes the user's anonymous login, so that the anonymous id
+// no longer gives access to the account.
 func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft) error {
 	changed := len(d.unlinked)+len(d.logins) > 0
 	if d.hasThirdParty() || d.named && d.password != "" && len(d.logins) == 0 {

@@ -36,14 +36,14 @@ type User struct {
 	Created, Updated int64                      // milliseconds since 1970
 	Columns          map[string]json.RawMessage // without digests and secrets
 
-	// Token is the user's session token. It is empty unless the caller is signed in as this user.
+	// Token is the user's session token. It is empty unless the caller is signed in as this user, or has the master
+	// key.
 	Token string
 	// New reports that this request created the account.
 	New bool
 	// Ended is when all of the user's sessions were last revoked, or 0 if never. It is in Unix milliseconds, by the
 	// clock of the user's shard. That shard revokes the user's messaging sessions in a separate step. If the shard's
-	// last revocation is older than Ended, that step is still outstanding. Like Token, Ended is set only if the caller
-	// is signed in as this user.
+	// last revocation is older than Ended, that step is still outstanding. Ended is set only together with Token.
 	Ended int64
 }
 

@@ -35,7 +35,8 @@ func (p *People) VerifyCode(ctx context.Context, v *Visit, code string) error {
 	return err
 }
 
-// takeCallerCode consumes a code. If the caller is signed in, an SMS code must be for the caller's phone number.
+// takeCallerCode consumes a code. If the caller is signed in and their account has a phone number, an SMS code must be
+// for that number.
 func (p *People) takeCallerCode(ctx context.Context, v *Visit, code string) (*sentCode, error) {
 	if v.By.User == "" || len(code) >= mailCodeDigits {
 		return p.takeCodeByValue(ctx, v, code)

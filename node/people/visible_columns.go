@@ -47,7 +47,8 @@ func ownerView(o *data.Object) *User {
 	return u
 }
 
-// signedIn returns ownerView plus the session token. It is only for an authenticated user.
+// signedIn returns ownerView plus the session token. It is only for the authenticated user, and for a caller with the
+// master key.
 func signedIn(o *data.Object) *User {
 	u := ownerView(o)
 	u.Token = textOf(o.Secrets[secretToken])

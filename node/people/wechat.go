@@ -16,9 +16,9 @@ import (
 // login uses up some of the app's API quota at WeChat.
 const maxWeChatFailures = 300
 
-// verifyWithWeChat verifies a login and keeps only the ids that WeChat confirms. WeChat gives a user one id in each app
-// (the openid), and one id that a developer's apps share (the unionid). A caller with the master key may supply ids
-// without proof.
+// verifyWithWeChat verifies a login and keeps only the ids that WeChat confirms, or a unionid that is already stored
+// (see [keepStoredUnion]). WeChat gives a user one id in each app (the openid), and one id that a developer's apps
+// share (the unionid). A caller with the master key may supply ids without proof.
 func (p *People) verifyWithWeChat(ctx context.Context, v *Visit, app wechat.App, l *login) error {
 	var claimed loginFields
 	var fields map[string]json.RawMessage

@@ -43,8 +43,7 @@ func (u union) digest() string { return digest(unionOf(u.platform), u.id) }
 func (u union) secret() string { return secretAuthData + "." + unionOf(u.platform) }
 
 // dropUnusedUnionIDs removes unused unionids from the account o. A unionid is unused if none of the account's logins
-// will have it once the changes in d are saved. Users cannot see the stored unionid entries, so they have no way to
-// remove the entries themselves.
+// will have it once the changes in d are saved. Users see their logins, but not the stored digests of unionids.
 func (d *draft) dropUnusedUnionIDs(o *data.Object) {
 	kept, logins := d.remainingLogins(o)
 	var all map[string]json.RawMessage

@@ -20,7 +20,7 @@ type Options = service.Options
 
 // Settings are an app's push configuration.
 type Settings struct {
-	Notice   string     // template for messages without their own push data; if it is empty, such messages are not pushed
+	Notice   string     // template for messages without their own push data; if it is empty, such messages are pushed only if Hook provides content
 	Kinds    []string   // the push services that the app has credentials for, such as "apns" and "fcm"
 	Version  uint64     // version of the credentials
 	Withdraw bool       // remove notifications from devices once their messages are no longer unread

@@ -18,11 +18,13 @@
 //
 // What always holds:
 //
-//   - A device that is throttled, fails or hangs pauses no other device, and does not hold up its conversation.
+//   - A device that is throttled, fails or hangs pauses no other device. It holds up its conversation only while the
+//     failure could be an outage of the whole service.
 //   - A message, call or withdrawal is retried only on a device that still belongs to its recipient.
 //   - All notifications for one message have the same ID. One that is resent after a crash is shown once, if the
 //     service supports that.
-//   - A device that is in the foreground is not pushed, and neither is one whose login has ended.
+//   - A message or call is not pushed to a device that is in the foreground. Nothing is pushed to a device whose login
+//     has ended.
 //   - A member who has muted a conversation is not pushed, unless the app's hook forces it. A hook cannot add
 //     recipients.
 //   - Each attempt uses the current version of the message, and goes only to members who can read it and have not read

@@ -10,7 +10,7 @@ import (
 
 // maxProgressEntries is the maximum number of messages for which a sink tracks which devices were notified. Beyond that
 // number, some devices get a duplicate notification. The duplicate has the same ID as the original, so only one of them
-// is shown.
+// is shown, if the service supports that.
 const maxProgressEntries = 10_000
 
 // progress records which devices have received a notification that is still pending on disk. The notification is for a

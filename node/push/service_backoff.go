@@ -16,7 +16,7 @@ import (
 
 const (
 	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For the notification of an incoming call, the
-	// backoff is at most callBackoff.
+	// backoff is at most callBackoff, unless the token itself is throttled.
 	firstBackoff, maxBackoff, callBackoff = time.Second, time.Minute, 5 * time.Second
 	// maxRetryAfter bounds the backoff that a push service can request with the Retry-After header.
 	maxRetryAfter = time.Hour

@@ -56,7 +56,7 @@ type Progress struct {
 }
 
 // Lane is one push service's position in the list of devices. An announcement is sent to one page of that list at a
-// time. Each service has its own position, so that a service that is down delays no other.
+// time. Each service has its own position, so that the others can advance while one service is down.
 type Lane struct {
 	After string `json:"after,omitempty"` // the ID of the device row after which the next page starts
 	Due   int64  `json:"due,omitempty"`   // when the next page is due, in milliseconds since 1970

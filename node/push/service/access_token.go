@@ -15,7 +15,7 @@ const (
 	// minTokenAge is how old an access token must be for a rejection to trigger a renewal. A younger token cannot have
 	// been rejected because it expired, so renewing it would not help.
 	minTokenAge = time.Minute
-	// failureTTL is the minimum time for which a failure to get an access token is cached.
+	// failureTTL is roughly the minimum time for which a failure to get an access token is cached.
 	failureTTL = 5 * time.Second
 )
 
@@ -57,9 +57,9 @@ func (l *tokenSource) get(ctx context.Context) (string, *Answer) {
 // refused records that the service has rejected a token. It reports whether a retry with a new one may succeed.
 func (l *tokenSource) refused(token string) bool { return l.cache.Refused(struct{}{}, token) }
 
-// use calls send with the access token. If the service rejects that token, send is called once more with a new token.
-// use returns an answer only if no token could be obtained. It does not return the service's response, so the function
-// send must save that response for the caller.
+// use calls send with the access token. If the service rejects that token, send is called once more with a new token,
+// unless the rejected one is younger than minTokenAge. use returns an answer only if no token could be obtained. It
+// does not return the service's response, so the function send must save that response for the caller.
 func (l *tokenSource) use(ctx context.Context, send func(token string) (accepted bool)) *Answer {
 	for range 2 {
 		token, failed := l.get(ctx)

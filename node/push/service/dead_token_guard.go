@@ -23,7 +23,8 @@ const (
 
 // Guard prevents the deletion of push tokens that only look dead because of a wrong configuration, such as the wrong
 // topic, another project or a new key. A Guard sees all answers for one set of credentials. It trusts the doubtful
-// answers only if most other answers are successes. New credentials need a new Guard.
+// answers only if most other answers are successes, or if they concern only a few tokens (see fewTokens). New
+// credentials need a new Guard.
 //
 // Its methods may be called from any goroutine. The zero value is ready to use.
 type Guard struct {

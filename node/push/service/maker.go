@@ -99,7 +99,8 @@ func narrowToTokens(answers []Answer) []Answer {
 }
 
 // withAccessToken calls send with an access token. If the service rejects that token, send is called once more with a
-// new token. A rejected request delivers nothing, so the retry causes no duplicates.
+// new token, unless the rejected one is younger than minTokenAge. A rejected request delivers nothing, so the retry
+// causes no duplicates.
 func withAccessToken(ctx context.Context, l *tokenSource, n int, send func(token string) (answers []Answer, refused bool)) []Answer {
 	var answers []Answer
 	failed := l.use(ctx, func(token string) bool {
@@ -168,7 +169,7 @@ func (r *reply) withCode(a Answer, code code, text string) Answer {
 // secretLike matches strings that may be secrets, access tokens or push tokens.
 var secretLike = regexp.MustCompile(`[A-Za-z0-9+/=_:.%-]{16,}`)
 
-// redact prepares a service's error text for the operator, and removes any secrets that the text contains.
+// redact prepares a service's error text for the operator, and removes the strings that look like secrets.
 func redact(text string) string {
 	if len(text) > 16*maxDetail {
 		text = text[:16*maxDetail]

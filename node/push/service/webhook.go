@@ -108,7 +108,8 @@ func (w *webhook) Send(ctx context.Context, n *Notice, tokens []Token) []Answer 
 	return webhookAnswers(r, tokens)
 }
 
-// webhookID returns the request's ID. It stays the same when a notification is resent to the same tokens.
+// webhookID returns the request's ID. It stays the same when a notification is resent to the same tokens. A withdrawal,
+// or a notification without an ID, gets a random ID each time.
 func webhookID(n *Notice, tokens []Token) string {
 	if n.ID == "" || len(n.Withdraws) > 0 {
 		return "push_" + rand.Text()

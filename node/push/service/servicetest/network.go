@@ -129,7 +129,7 @@ func (n *Network) tls() *tls.Config {
 	return &tls.Config{Certificates: []tls.Certificate{n.certificate}, MinVersion: tls.VersionTLS12}
 }
 
-// selfSigned makes a certificate for loopback and for all hosts whose names end in .test.
+// selfSigned makes a certificate for loopback and for the hosts that match *.test.
 func selfSigned() (tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
