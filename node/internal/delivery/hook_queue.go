@@ -44,7 +44,7 @@ type HookCounts struct {
 // command that writes an object also queues an event in the object's slot. If the class has no after-hook, the command
 // stores nothing extra.
 //
-//   - An event is deleted only after it was delivered.
+//   - An event leaves the queue only after it was delivered, or when it becomes a dead letter.
 //   - The events of one object are delivered one at a time, in the order of its changes.
 //   - An object whose events fail delays no other object. An event that is refused five times, or still fails after a
 //     day, becomes a dead letter. Delivery then continues with the object's next event.

@@ -19,8 +19,8 @@ const (
 	// each. Further objects wait in the store. The dispatcher scans the store for them when the number in memory has
 	// fallen to half of the limit.
 	maxTracked = 20_000
-	// outageAfter is the number of consecutive failed events after which the app's server is considered down. Only one
-	// delivery at a time, a "probe", then tests whether the server is back.
+	// outageAfter is the number of consecutive failed events after which the app's server is considered down. A refusal
+	// does not count as such a failure. Only one delivery at a time, a "probe", then tests whether the server is back.
 	outageAfter = 4
 	// The first retry comes after firstBackoff. The delay doubles for each further retry, up to maxBackoff.
 	firstBackoff, maxBackoff = 500 * time.Millisecond, 30 * time.Second
@@ -236,8 +236,8 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	case r.reached:
 		l.outages, l.paused = 0, time.Time{}
 	case r.unreachable && (probe || l.outages < outageAfter) && (o.tries == 1 || l.outages >= outageAfter):
-		// Only an event's first failure counts towards an outage. Otherwise one bad event that fails on every attempt
-		// would look like an outage.
+		// Until an outage is detected, only an event's first failure counts towards it. Otherwise one bad event that
+		// fails on every attempt would look like an outage.
 		if l.outages++; l.outages >= outageAfter {
 			l.paused = time.Now().Add(retryDelay(l.outages - outageAfter + 1))
 		}

@@ -12,7 +12,7 @@ import (
 
 // maxAhead is how many of a conversation's newest entries are passed to an [eventsink.LookAheader]. Such a sink
 // receives later entries while the delivery of an earlier entry is failing. Entries that are older than the newest
-// maxAhead were passed to the sink in earlier attempts.
+// maxAhead were usually passed to the sink in earlier attempts.
 const maxAhead = retryPages * pageSize
 
 // lookAhead applies only if the sink is an [eventsink.LookAheader]. It passes that sink the entries that follow a

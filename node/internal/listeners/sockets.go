@@ -82,7 +82,8 @@ func New(opts Options) *Sockets {
 	return &Sockets{opts: opts, Handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
 }
 
-// Listen binds the ports. Until [Sockets.Open] is called, all HTTP requests go to startupHandler.
+// Listen binds the ports. Until [Sockets.Open] is called, HTTP requests go to startupHandler, or wait; see
+// [httpfront.StartupGate].
 func (s *Sockets) Listen(ctx context.Context, startupHandler http.Handler) (io.Closer, error) {
 	proxies, err := proxy.ParseTrusted(s.opts.TrustedProxies)
 	if err != nil {

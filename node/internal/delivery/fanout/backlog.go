@@ -19,7 +19,8 @@ const (
 	// The maximum memory use of a chat and of a [state.MemberNote], assuming the longest ids.
 	chatBytes = 640
 	noteBytes = 192
-	// A change that affects more than maxNamedUsers members is treated as affecting all members.
+	// If two changes of a chat are merged and name more than maxNamedUsers members in total, they are treated as
+	// affecting all members.
 	maxNamedUsers = 4
 
 	// A chat is published up to publishBurst times without delay, and then once per publishInterval.

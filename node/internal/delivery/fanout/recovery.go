@@ -47,8 +47,8 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 }
 
 // ServeRecovery handles the request of recoverRecent. The response lists the unstored updates for the new leader's
-// slots. It has each update's revision, but not its content. ServeRecovery also publishes those updates again, because
-// the previous leader might not have passed them on to the sessions.
+// slots, up to about maxFrameBytes. It has each update's revision, but not its content. ServeRecovery also publishes
+// those updates again, because the previous leader might not have passed them on to the sessions.
 func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
 	in := bin.NewReader(request)
 	kernel.CheckVersion(in, frameVersion)

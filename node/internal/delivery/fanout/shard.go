@@ -97,7 +97,8 @@ func (s *Shard) Pause(ctx context.Context) error { return s.storing.Acquire(ctx,
 // Resume undoes a successful Pause.
 func (s *Shard) Resume() { s.storing.Release(storeJobs) }
 
-// Backlog returns how many conversations have a change that this leader has yet to store.
+// Backlog returns how many conversations have a change that this leader has yet to store. A conversation counts twice
+// if it has both an unpublished change and a published one.
 func (s *Shard) Backlog() int {
 	if t := s.currentTerm(); t != nil {
 		return t.backlog.len()

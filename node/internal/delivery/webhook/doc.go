@@ -5,6 +5,7 @@
 // What always holds:
 //
 //   - The events of a conversation are sent in order.
-//   - An event's id depends only on its position in the log, so the receiver can deduplicate.
+//   - An event's id depends only on its app and its position in the log, so the receiver can deduplicate. The id of an
+//     event about people also depends on the event's time.
 //   - No error contains a secret or a URL.
 package webhook

@@ -115,8 +115,8 @@ func (s Set) Covers(path string) bool {
 	})
 }
 
-// Number converts a stored column value to the number that the column's counter must exceed. It returns 0 for a value
-// that a counter could never produce.
+// Number converts a stored column value to the number that the column's counter must exceed. It rounds a fraction down,
+// and returns 0 for a value that is not a number from 0 to [MaxNumber].
 func Number(value json.RawMessage) int64 {
 	n, err := strconv.ParseFloat(string(value), 64)
 	if err != nil || n < 0 || n > MaxNumber {

@@ -126,7 +126,7 @@ func (p *parser) insert() *Statement {
 
 // maxRepeatedNames limits the total bytes of column names in an insert's rows. The translation repeats the column names
 // in every row, so its result could otherwise be far larger than the statement. No other part of a statement is
-// repeated.
+// repeated more than once.
 const maxRepeatedNames = 4 * maxBytes
 
 func (p *parser) update() *Statement {

@@ -24,8 +24,8 @@ type Options struct {
 	Node    wire.NodeID
 	Edge    bool // the node is configured as an edge
 	Files   Files
-	// HasPeers is true if the configuration lists other nodes. If it is false, a certificate that peers would refuse
-	// causes only a warning.
+	// HasPeers is true if the configuration lists other nodes. If it is false, some faults for which peers would refuse
+	// a certificate cause only a warning.
 	HasPeers bool
 	// Hosts are the names and addresses at which clients reach the node. A
 	// client-facing certificate that the node issues is valid for all of them.
@@ -53,7 +53,8 @@ type Manager struct {
 	checksum  [sha256.Size]byte // of the files as last read; owned by Run
 }
 
-// Open loads the certificates. It returns an error if other nodes would reject them.
+// Open loads the certificates. It returns an error if other nodes would reject them, except as described at
+// [Options.HasPeers].
 func Open(opts Options) (*Manager, error) {
 	m := &Manager{opts: opts, logger: opts.Logger, reloads: make(chan struct{}, 1), expiries: expiryLog{logger: opts.Logger}}
 	m.system, m.opts.Wall = opts.Wall, m.now

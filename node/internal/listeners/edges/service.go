@@ -48,7 +48,8 @@ type Service struct {
 	Secrets Secrets
 }
 
-// Hello records an edge's addresses and format level. It needs a quorum only if they have changed.
+// Hello records an edge's addresses, zone and format level. It needs a quorum only if they have changed, or if the edge
+// is still joining.
 func (s *Service) Hello(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
 	var h hello
 	if err := json.Unmarshal(body, &h); err != nil {

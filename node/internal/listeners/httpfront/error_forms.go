@@ -82,7 +82,8 @@ func writeError(rw http.ResponseWriter, r *http.Request, status int, body map[st
 // ExplainErrors makes requests fail fast as long as the node is isolated, which means cut off from the rest of the
 // cluster. It also improves two kinds of error response from the wrapped handler:
 //
-//   - On an isolated node, the reason for the isolation is appended to every 503 response.
+//   - On an isolated node, the reason for the isolation is appended to the JSON error that a handler sends with status
+//     503.
 //   - Errors that package http writes itself, such as for a byte range outside a file, are rewritten in the error
 //     format of the requested API.
 func ExplainErrors(quorums failfast.Quorums, next http.Handler) http.Handler {

@@ -2,7 +2,8 @@
 // Raft group that replicates this table.
 //
 // A new app or key works on every node immediately: a node catches up with the meta group before it rejects an unknown
-// app or key. Catching up is rate limited, so requests with wrong keys cannot overload the meta group.
+// app or key. The exception is an app or key that the node has already rejected in the last ten seconds. Catching up is
+// rate limited, so requests with wrong keys cannot overload the meta group.
 package apps
 
 import (
@@ -49,7 +50,8 @@ func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, 
 }
 
 // Newer implements [frontend.Apps]. Call it when a credential matches none of an app's known keys. It catches up with
-// the meta group, returns the current app, and reports whether the app's keys have changed.
+// the meta group, unless the same credential has recently caused that. It returns the current app, and reports whether
+// the app's keys have changed.
 func (d *Directory) Newer(ctx context.Context, known cluster.App, credential string) (cluster.App, bool, error) {
 	if !edgescope.Allows(ctx, known.ID) {
 		return known, false, nil

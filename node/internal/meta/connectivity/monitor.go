@@ -73,7 +73,7 @@ func (m *Monitor) Run(ctx context.Context) error {
 	return nil
 }
 
-// Links returns the present state of the link to every other node.
+// Links returns the present state of the link to every other storage node that has not been removed.
 func (m *Monitor) Links() (links []mux.Peer) {
 	for _, n := range peer.Members(m.opts.Table()) {
 		if n.ID != m.opts.Self {
