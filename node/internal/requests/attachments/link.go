@@ -26,7 +26,7 @@ const (
 	forLarge
 	forOriginal
 	forUpload
-	forAnyone // a permanent link to the original, which works for as long as the file exists
+	forAnyone // a permanent link to the original, which works while the file exists and the app has permanent links enabled
 )
 
 const linkVersion, signatureBytes = 1, 16

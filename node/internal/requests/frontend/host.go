@@ -40,8 +40,8 @@ type Apps interface {
 	App(ctx context.Context, id wire.AppID) (cluster.App, bool, error)
 	// Newer checks whether an app's keys have changed. The parameter `known` is the app as the caller last read it. If
 	// the keys have changed, Newer returns the current app and true. Call it when a client's credential, the parameter
-	// `shown`, matches none of the keys in known. It queries the meta group once for each such credential. See
-	// [TryKeys].
+	// `shown`, matches none of the keys in known. It queries the meta group, unless it has recently done so for the
+	// same credential. See [TryKeys].
 	Newer(ctx context.Context, known cluster.App, shown string) (cluster.App, bool, error)
 	// Gates returns the interceptors that an app's messages pass before they are stored, or nil if it has none.
 	Gates(id wire.AppID) *gate.Line
@@ -55,7 +55,8 @@ type Log interface {
 	// The callback done is called once, from any goroutine, and must not block. A refusal is reported in the result. An
 	// error is a *wire.Error, and means that the outcome is unknown, unless its code guarantees that nothing was done.
 	Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
-	// Change is the blocking form of Submit.
+	// Change is the blocking form of Submit. Unlike Submit, it also enforces the app settings that need a query, such
+	// as conversation.adders.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 	// Unique finds or creates the conversation with exactly the given members, who include the actor. The command must
 	// have no id.

@@ -53,7 +53,7 @@ func OfName(name string) string {
 
 // Harmless returns the type with which a file is served, and whether a browser may display it inline. The uploader
 // chooses a file's type, and a page served from this origin would run with the app's privileges. So anything that could
-// be a script or a page is served as [Binary].
+// be a script or a page is served as [Binary]. The exception is SVG, which keeps its type but is not displayed inline.
 func Harmless(kind string) (served string, shown bool) {
 	plain, _, err := mime.ParseMediaType(kind)
 	if err != nil {

@@ -98,8 +98,9 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 //
 // Dispatch blocks in only two cases:
 //
-//   - It delays a user's request because of a rate limit or an overload.
-//   - For a request that adds users to a conversation, it looks up whether those users have blocked the caller.
+//   - It delays a request because of a rate limit or an overload.
+//   - It runs the queries that must precede a command. They look up whether the users to be added or invited have
+//     blocked the caller, or whether an imported conversation is closed to joins.
 func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
 	op := Of(req)
 	if op == nil {

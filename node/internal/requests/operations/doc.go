@@ -7,10 +7,12 @@
 //
 // What always holds:
 //
-//   - Every command and every query runs with the caller's identity.
+//   - Commands and queries run with the caller's identity, unless a handler explicitly uses the app's rights for a
+//     step.
 //   - Sizes and ids are checked before anything is sent to a shard.
 //   - Membership, roles, bans, mutes and blocks are checked by the shard, when it applies the command or answers the
-//     query. Only in the shard is the check atomic with the request.
+//     query. Only in the shard is the check atomic with the request. The exception is a block that the conversation's
+//     shard does not store, such as an invitee's block of the caller. The handler looks that block up first.
 //   - No command is proposed before every node can decode it.
 //   - Each request gets exactly one response.
 package operations

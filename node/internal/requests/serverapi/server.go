@@ -187,7 +187,8 @@ func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, 
 	return caller, err
 }
 
-// checkUser refuses to act as a user who is banned or erased, and so would be unable to sign in.
+// checkUser refuses to act as a user who is banned or erased, and so would be unable to sign in. Operations with
+// AllowsBanned are exempt.
 func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *operations.Operation) error {
 	if caller.User == "" || op == nil || op.AllowsBanned {
 		return nil

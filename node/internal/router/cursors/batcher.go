@@ -1,6 +1,6 @@
-// Package cursors batches cursor updates, so that many readers cost only one command per shard per second. A cursor
-// records how far a member has read a conversation, or how far the conversation's messages have been delivered to the
-// member. An update of a cursor is called a move.
+// Package cursors batches cursor updates, so that an app's readers on one node share a few commands per shard per
+// second. A cursor records how far a member has read a conversation, or how far the conversation's messages have been
+// delivered to the member. An update of a cursor is called a move.
 package cursors
 
 import (

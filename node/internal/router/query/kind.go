@@ -7,7 +7,8 @@
 //     and its response must not share memory with a cache.
 //   - Between nodes, a query uses the newest encoding that the cluster's format level allows. The format level is a
 //     version number that rises once all nodes have been upgraded.
-//   - Every query goes through the [Router], which records metrics and makes the read linearizable.
+//   - Every query goes through the [Router], which records metrics. The read is linearizable unless [Header.AtLeast] is
+//     set.
 //   - A shard never answers for IDs that a split has moved to another shard. [Each] sends those IDs to their new shard.
 package query
 

@@ -26,9 +26,9 @@ const (
 	tablePollInterval, maxTablePolls = 10 * time.Millisecond, 100
 )
 
-// noteAnnouncement runs after each successful command. If the command is an app's first broadcast, noteAnnouncement
-// sets the app's Announced flag, which makes users' chat lists include broadcasts. If setting the flag fails, the
-// client's retry or the next broadcast sets it.
+// noteAnnouncement runs after each successful command of [Client.Change]. If the command is an app's first broadcast,
+// noteAnnouncement sets the app's Announced flag, which makes users' chat lists include broadcasts. If setting the flag
+// fails, the client's retry or the next broadcast sets it.
 func (c *Client) noteAnnouncement(ctx context.Context, app wire.AppID, command kernel.Command) error {
 	noted := func() bool { return apps.ChatSettings(c.opts.Table(), app).Announced }
 	send, ok := command.(*state.SendMessage)

@@ -48,7 +48,7 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 //
 // The whole command is refused in two cases:
 //
-//   - Its only user is skipped.
+//   - It adds a single user to an existing conversation, and that user is skipped.
 //   - A user is skipped, and the command creates a unique conversation, which is identified by its exact set of
 //     members.
 //

@@ -19,9 +19,9 @@ func (c *Client) Chat(caller protocol.Caller) chat.Client {
 	return chat.Client{Host: chatHost{c}, Asker: caller}
 }
 
-// chatHost implements [chat.Host]. It limits each command and query to [RequestTimeout]. Package chat also runs queries
-// in the background, to keep subscribed chat lists current. No client retries those queries, so without a timeout a
-// lost query would block the updates of a chat list forever.
+// chatHost implements [chat.Host]. It limits each call of Change and Question, and each typed query, to
+// [RequestTimeout]. Package chat also runs queries in the background, to keep subscribed chat lists current. No client
+// retries those queries, so without a timeout a lost query would block the updates of a chat list forever.
 type chatHost struct{ *Client }
 
 var (

@@ -61,7 +61,7 @@ var AskQuery = query.NewKind("ask", query.AskJSON, query.JSON[ask.Request](), //
 	query.Codec[AskResponse]{Append: appendJSONResponse, Decode: decodeJSONResponse}).WithBinary(query.Ask)
 
 // AskResponse is the response to an [AskQuery]. Exactly one of its fields is set. A refusal is sent as a response and
-// not as an error, because an error loses everything but its code on the way between nodes.
+// not as an error, because only a [wire.Error] keeps its code and text on the way between nodes.
 type AskResponse struct {
 	Answer  *ask.Answer
 	Refused *kernel.RefusedError

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Each client request has a budget of work; see package budget. These constants are the estimated CPU costs that are
+// A client request can have a budget of work; see package budget. These constants are the estimated CPU costs that are
 // charged to that budget, in nanoseconds, summed over all nodes.
 const (
 	queryWork   = int64(700 * time.Microsecond)

@@ -60,8 +60,8 @@ func (d *TailDialer) Open(ctx context.Context, s wire.ShardID, try int) (tail.St
 
 // dialTarget returns the node to dial on a given attempt. Even-numbered attempts go to the known leader. Odd-numbered
 // attempts go to each voter in turn, because the known leader might be stale. An edge node, or a node that missed the
-// new leader's announcement, learns of a new leader only when it proposes a command. It might not propose one for a
-// long time.
+// new leader's announcement, learns of a new leader only when it sends a command or a query to the shard. It might not
+// send one for a long time.
 func dialTarget(knownLeader wire.NodeID, voters []wire.NodeID, attempt int) wire.NodeID {
 	switch {
 	case knownLeader == "":

@@ -73,8 +73,9 @@ type classRule struct {
 	minSpread, maxSpread time.Duration
 }
 
-// MaxWait is how long a request waits for a permit. The request's session reads nothing meanwhile, so it does not
-// answer pings. MaxWait is therefore well below the 2 s after which the Go client abandons a silent node.
+// MaxWait is how long a request other than a sign-in waits for a permit by default. The request's session reads nothing
+// meanwhile, so it does not answer pings. MaxWait is therefore well below the 2 s after which the Go client abandons a
+// silent node.
 const MaxWait = 500 * time.Millisecond
 
 //nolint:gochecknoglobals // a lookup table

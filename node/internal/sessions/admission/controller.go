@@ -39,8 +39,9 @@ const (
 	maxWaitingPerClass = 16384
 )
 
-// Controller is a node's admission policy. Each request of each protocol takes a permit before any work is queued for
-// the request, and holds the permit until the response is ready. A nil Controller admits everything.
+// Controller is a node's admission policy. In each protocol, a request takes a permit before any work is queued for the
+// request, and holds the permit until the response is ready. A few requests are exempt, such as those of operators and
+// batched cursor moves. A nil Controller admits everything.
 //
 // Go's scheduler has no priorities: admitted work delays Raft, health checks and every other user alike. So excess work
 // must wait outside Go's scheduler, in a queue that can order it:

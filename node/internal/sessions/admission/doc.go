@@ -6,7 +6,7 @@
 //
 // Invariants:
 //
-//   - No request waits while a permit is free, so a lightly loaded node adds no delay.
+//   - No request waits in the queue while a permit is free for its class, so a lightly loaded node adds no delay.
 //   - Apps (or, for handshakes, addresses) take turns. Within an app, the user with the lowest recent usage goes first.
 //   - Each wait is shorter than a client's timeout, and a refusal carries a retry time.
 //   - Permits expire, so neither a slow client nor a shard without a leader blocks other requests.
