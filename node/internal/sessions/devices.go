@@ -24,8 +24,8 @@ const (
 )
 
 // RecordLogin implements [leanmessage.Logins]. It records a sign-in in the user's list of devices. storedDevices is
-// that list as it was read for this sign-in. RecordLogin writes only if the sign-in changes the list, so a reconnect on
-// the same day needs no write.
+// that list as it was read for this sign-in. RecordLogin writes only if the sign-in changes the list or is the first of
+// the day, so a reconnect on the same day needs no write.
 func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, storedDevices *state.Devices, login *state.SignInDevice) (kernel.Result, error) {
 	table := m.opts.Table()
 	login.Platform = appsettings.Platform(login.Platform)

@@ -8,8 +8,9 @@
 //     such as "mobile", and a user can have only one session with each tag.
 //   - A session can have state in a shard: its tag, its will (a message to send if the session is lost), and its
 //     presence in a chat room. That state is released when the session signs out.
-//   - If a session ends without signing out, the node reports it as lost. The node retries until the shard's leader
-//     accepts the report, or until the leader considers the whole node dead; see package presence.
+//   - If a session with such state ends without signing out, the node reports it as lost, unless the node is stopping.
+//     The node retries until the shard's leader accepts the report, or until the leader considers the whole node dead;
+//     see package presence.
 package sessions
 
 import (
@@ -86,9 +87,9 @@ type Options struct {
 //     such user, unless the node is already subscribed to that user. These requests are batched, so a changed title can
 //     arrive just after the list.
 //
-// A reconnect needs no Raft round, unless the user was offline for more than 3 s, or the session has a tag or a will.
-// In a cluster that has not been upgraded to format level 20, a reconnect costs more: it repeats the sign-in's read,
-// and queries the chat list.
+// A reconnect on the same day needs no Raft round, unless the user was offline for more than 3 s, or the session has a
+// tag or a will. In a cluster that has not been upgraded to format level 20, a reconnect costs more: it repeats the
+// sign-in's read, and queries the chat list.
 type Manager struct {
 	opts     Options
 	registry registry

@@ -61,8 +61,9 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 	}, nil
 }
 
-// auditOf returns the audit log recorder for a session that signed in with an access token. Only two kinds of session
-// are audited: those that act as the app itself, and those of the CLI. auditOf returns nil for an ordinary user.
+// auditOf returns the audit log recorder for a session that signed in with an access token. Only two kinds of such
+// sessions are audited: those that act as the app itself, and those of the CLI. auditOf returns nil for an ordinary
+// user.
 func (m *Manager) auditOf(ctx context.Context, id *auth.Identity, agent string) *audit.Session {
 	commandLine := strings.HasPrefix(agent, commandLineAgent)
 	if id.User != "" && !commandLine {

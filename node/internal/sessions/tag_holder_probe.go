@@ -71,9 +71,9 @@ func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	return len(response) == 1 && response[0] == 1
 }
 
-// ServeProbe handles a probe on the session's node. If the session is unknown here, it must have claimed the tag and
-// then failed to open. ServeProbe reports such a session as lost, because the session would otherwise hold the tag
-// forever.
+// ServeProbe handles a probe on the session's node. If the session is unknown here, it has ended, or it has claimed the
+// tag and then failed to open. ServeProbe reports such a session as lost, because a session that failed to open would
+// otherwise hold the tag forever.
 func (m *Manager) ServeProbe(ctx context.Context, body []byte) ([]byte, error) {
 	p, err := decodeProbe(body)
 	if err != nil {

@@ -17,7 +17,7 @@ var errTokenExpired = &wire.Error{
 	Code: wire.CodeUnauthenticated, Op: "session", Text: "the token has expired: sign in with a new one", Ended: wire.EndTokenExpired,
 }
 
-// RefreshToken replaces a session's token with a newer token for the same user and device.
+// RefreshToken replaces a session's token with another token for the same user and device.
 func (m *Manager) RefreshToken(ctx context.Context, s *session.Session, token string) (*pb.Refreshed, error) {
 	app, id, err := m.authenticate(ctx, s.Identity.App, token)
 	if err != nil {

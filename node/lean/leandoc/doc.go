@@ -8,6 +8,6 @@
 // Invariants:
 //
 //   - A document is a snapshot of one conversation, and its columns are valid JSON.
-//   - Read-only columns are dropped from a client's input, and are never stored.
+//   - Read-only columns are dropped from a client's input, so a client cannot set them.
 //   - The IDs of temporary conversations have [TemporaryPrefix] on the wire, but never in storage.
 package leandoc

@@ -96,7 +96,7 @@ func Decode(text []byte) (any, error) {
 // left as raw JSON.
 //
 // Other protocols can store properties that LeanCloud's protocol cannot represent. So a property is omitted if clients
-// would fail to parse it, or if it has the name of a built-in column.
+// would fail to parse it, or if it has the name of a read-only column other than [ColumnUniqueID].
 func Columns(c *state.ConversationDetail, wanted func(column string) bool, decode bool) map[string]any {
 	all := map[string]any{}
 	for _, p := range c.Properties {

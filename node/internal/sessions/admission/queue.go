@@ -45,7 +45,7 @@ type queue struct {
 	waiting    [classes]int
 	byKey      map[string]*keyQueue
 	turns      list.List   // of *keyQueue
-	expiry     *time.Timer // fires when the oldest permit expires; set only while there are waiters
+	expiry     *time.Timer // fires when the oldest permit expires; started only while there are waiters
 }
 
 // keyQueue holds the waiters of one key. It is never empty.

@@ -14,8 +14,8 @@ import (
 //
 // Broadcasting every use to every node would make a request's cost grow with the cluster. So in a large cluster each
 // budget has a home node. Nodes report their uses to the home. The home forwards each use only to the other nodes that
-// have reported a use of the same budget. Nodes of earlier releases do not support homes, and still get all uses
-// directly. A connected node supports homes if [mux.Peer.CanIdle] is true for it.
+// have reported a use of the same budget, unless the budget is scarce; see isScarce. Nodes of earlier releases do not
+// support homes, and still get all uses directly. A connected node supports homes if [mux.Peer.CanIdle] is true for it.
 //
 // The home is chosen among the reachable nodes by the budget's hash. If the home dies, each node keeps its current
 // level for the budget. A node that has not seen a budget before accepts one request before the home sends the level to

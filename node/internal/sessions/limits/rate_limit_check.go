@@ -93,7 +93,8 @@ func (a *appLimits) take(ctx context.Context, u ratelimit.Use) error {
 }
 
 // await charges a use and returns 0, if the limit allows the use. Otherwise it returns the time until the limit would
-// allow the use. If the decision depends on reports from other nodes, await first waits for those reports.
+// allow the use. If the decision depends on reports from other nodes, await first sleeps briefly, so that those reports
+// can arrive.
 func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
 	for u.Limit > 0 {
 		verdict := a.limiter.users.Take(u, a.nodes)

@@ -1,8 +1,8 @@
 // Package userban refuses requests that act as a user whom the app has banned or erased. The server API and LeanCloud's
 // REST API use it. Those APIs must check each request, because they have no session that a ban could close.
 //
-// The result for an allowed user is cached for a second. So a node reads each active user's shard at most once a
-// second, and a ban takes effect within that time. Refusals are not cached.
+// The result for an allowed user is cached for up to a second. So a node normally reads each active user's shard about
+// once a second, and a ban takes effect within that time. Refusals are not cached.
 package userban
 
 import (

@@ -56,7 +56,7 @@ func NewGuard(opts Options) *Guard {
 // Level returns how full the disk was at the last measurement.
 func (g *Guard) Level() Level { return Level(g.level.Load()) }
 
-// Full reports whether the free space is below the reserve.
+// Full reports whether the free space has dropped below the reserve, and has not yet risen an eighth above it.
 func (g *Guard) Full() bool { return g.Level() != Normal }
 
 // Space returns the last measurement.

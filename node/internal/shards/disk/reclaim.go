@@ -24,9 +24,9 @@ type Reclaimer interface {
 	CanFlush() bool
 }
 
-// RunReclaim frees space whenever the disk is nearly full or full, until ctx is done. Without it, the stores would free
-// space only as a side effect of further writes. The function truncate deletes the Raft log entries that no replica
-// needs.
+// RunReclaim frees space whenever the disk is filling (see [cluster.DiskSpace.Filling]) or full, until ctx is done.
+// Without it, the stores would free space only as a side effect of further writes. The function truncate deletes the
+// Raft log entries that no replica needs.
 func (g *Guard) RunReclaim(ctx context.Context, stores Reclaimer, truncate func(context.Context) error) error {
 	ticks := time.NewTicker(reclaimInterval)
 	defer ticks.Stop()

@@ -6,6 +6,6 @@
 // conversation. A replay sends the memberships again. Replaying a membership that the user's shard already has changes
 // nothing.
 //
-// Two other things go through the outbox, but are not replayed: users' blocks of other users, and the entries with
+// Other kinds of rows go through the outbox too, but are not replayed. Examples are users' blocks, and the entries with
 // which a unique conversation is found by its members.
 package memberreplay

@@ -29,8 +29,8 @@ const freeingTime = 30 * time.Second
 // state is two timestamps for each node: when the node went down, and when the node last gave up a replica. The
 // timestamps are not replicated, so a new leader starts without them.
 //
-// Only the planner polls all nodes. Jobs that run on every node poll only their node's neighbours, which are the nodes
-// that share a Raft group with it.
+// Only the planner polls all nodes regularly. Jobs that run on every node normally poll only their node's neighbours,
+// which are the nodes that share a Raft group with it.
 //
 // In a stable cluster of 100 nodes, the planner polls only every 50 s. It does not have to wait that long to detect a
 // failure, because it is woken when a node becomes unreachable, a disk becomes full, or the table changes. Raft

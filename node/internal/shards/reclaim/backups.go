@@ -88,7 +88,7 @@ func (n *progress) neededFrom(life cluster.Life, first uint64) uint64 {
 	return from
 }
 
-// BackupBegun makes all nodes keep the log entries after a backup's snapshot.
+// BackupBegun makes the reclaimers of all nodes keep the log entries after a backup's snapshot.
 func (r *Reclaimer) BackupBegun(ctx context.Context, catalog *backup.Catalog) {
 	b := Backup{Stage: begun}
 	for i := range catalog.Shards {
@@ -110,7 +110,7 @@ func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
 }
 
 // announce sends updated backup records to all nodes, without waiting. It is harmless if a node misses the records,
-// because every node queries its peers before it truncates a log.
+// because every reclaimer queries its peers before it truncates a log.
 func (r *Reclaimer) announce(ctx context.Context, updates Backups) {
 	r.Exchange(ctx, updates)
 	body, _ := json.Marshal(updates) // cannot fail: it holds only numbers

@@ -110,8 +110,8 @@ func (r *Reclaimer) truncateLogs(ctx context.Context, ignoreBackups bool) error 
 	})
 }
 
-// reclaimLogs truncates the logs as far as allowed, and then compacts the log store. It does nothing if no cut is
-// planned.
+// reclaimLogs truncates the logs as far as allowed. If progress.CompactLog is set, it then compacts the log store,
+// unless that would free too little space.
 func (r *Reclaimer) reclaimLogs(ctx context.Context, ignoreBackups bool) error {
 	if err := r.truncateLogs(ctx, ignoreBackups); err != nil || !r.progress.get().CompactLog {
 		return err

@@ -78,9 +78,9 @@ func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) erro
 	return err
 }
 
-// CheckQuorumWithout is the peer's side of confirmQuorum. It returns an error if any Raft group lacks a quorum without
-// the node that the parameter id names. That node must not be serving. The function observe collects the current state
-// of all shards.
+// CheckQuorumWithout is the peer's side of confirmQuorum. The parameter id names a node, which must not be serving.
+// CheckQuorumWithout returns an error if any of that node's Raft groups lacks a quorum without the node. The function
+// observe collects the current state of all shards.
 func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta, observe func(context.Context) cluster.World) error {
 	if err := meta.Refresh(ctx); err != nil {
 		return wire.Errorf(wire.CodeUnavailable, "", "the meta group has no leader")

@@ -49,7 +49,8 @@ type Recovery struct {
 func New(opts Options) *Recovery { return &Recovery{opts: opts} }
 
 // Record checks whether err reports corruption. If so, it records the damage in a file for the next start, and returns
-// err with a description of what happens next. Other errors, and nil, are returned unchanged.
+// err with a description of what happens next. It records nothing if the node has fewer than two peers, or if its data
+// were already quarantined maxQuarantines times. Other errors, and nil, are returned unchanged.
 func (r *Recovery) Record(err error) error {
 	if !raftlog.IsDamage(err) && !errors.Is(err, cluster.ErrDamaged) || errors.Is(err, ErrDamaged) {
 		return err

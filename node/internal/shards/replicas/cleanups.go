@@ -16,7 +16,8 @@ const (
 	// overruns the budget, old rows are read from disk, and the sweep takes a Raft round.
 	pacedSweepWork = 7 * cleanupBudget
 	// commandBudget is the extra budget that a sweep gets for every command that the shard has run since the last
-	// sweep. This extra budget grows with the load and is not rate limited, so cleanups keep up with any load.
+	// sweep. This extra budget grows with the load, up to maxCleanupBudget, and is not rate limited, so cleanups keep
+	// up with the load.
 	commandBudget = 2 * kernel.CleanupWork
 	// maxCleanupBudget caps the budget of a sweep. On a full disk, every sweep gets this maximum.
 	maxCleanupBudget = 20 * time.Millisecond

@@ -84,7 +84,7 @@ func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) 
 	if result.More && !sweep.more {
 		delay = max(delay, 2*time.Millisecond) // an unfinished deletion of old messages sets a timer for the next millisecond
 	}
-	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // the count is at most TimersPerSweep
+	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // the count is at most twice TimersPerSweep
 }
 
 func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {

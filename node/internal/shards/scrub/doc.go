@@ -10,5 +10,5 @@
 //   - A scrub quarantines a replica (takes it out of service) only if all other voters, at least two, agree on a
 //     different hash.
 //   - One scrub quarantines at most one replica of a shard.
-//   - A node with damaged files stops to rebuild only if every Raft group has a quorum without it.
+//   - A scrub stops a node with damaged files for a rebuild only if every Raft group has a quorum without that node.
 package scrub

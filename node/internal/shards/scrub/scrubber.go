@@ -98,7 +98,7 @@ func (s *Scrubber) nodes() []cluster.Node { return peer.Members(s.meta.Table()) 
 func (s *Scrubber) checkFiles(ctx context.Context) []string {
 	nodes := s.nodes()
 	damaged := make([]string, len(nodes))
-	_ = tasks.All(nodes, func(i int, o cluster.Node) (err error) { // a node that fails here shows up in Report.Missing
+	_ = tasks.All(nodes, func(i int, o cluster.Node) (err error) { // a node that stays down shows up in Report.Missing
 		damaged[i], err = peer.CallStream[string](ctx, s.peers, o.ID, route.MethodCheck, CheckRequest{})
 		return err
 	})

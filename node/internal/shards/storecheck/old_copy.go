@@ -34,8 +34,8 @@ var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
 //
 // Each process does one handshake with each peer. In the handshake, the process fetches the last mark that the peer
 // received from this node. The process then sends a new mark, which the peer saves. Raft exchanges no messages with the
-// peer until the handshake is complete. So a peer that has ever received a mark from a later state of the disk never
-// accepts a vote from the old copy.
+// peer until the handshake is complete. So a peer that holds a mark from a later state of the disk never accepts a vote
+// from the old copy.
 type MarkExchange struct {
 	store  *Checker
 	marks  *marks
