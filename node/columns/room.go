@@ -23,8 +23,9 @@ const maxBuilds = 64
 
 // Room is the memory budget that the indexes of all of a node's replicas share.
 //
-// Anyone with an app's key can start an index build, and builds are not charged to any request. To limit the load, all
-// builds together use at most half of the node's cores, and are allowed to fill only seven eighths of the budget.
+// Anyone with an app's key can start an index build, and builds are not charged to any request. To limit the load, at
+// most GOMAXPROCS/2 builds of classes run at a time, and all builds together are allowed to fill only seven eighths of
+// the budget.
 //
 // When memory is short, data that no search has used for ten minutes is evicted first. Then sorted indexes are evicted
 // to make space for columns (object fields). Columns take priority because a search without its index still runs in
@@ -41,7 +42,7 @@ type Room struct {
 	shrinking atomic.Bool  // a call of shrink is running
 
 	builds atomic.Int32  // number of classes with an active build
-	turns  chan struct{} // semaphore for running builds, limited to half of the processors
+	turns  chan struct{} // semaphore for running builds of classes, limited to half of GOMAXPROCS
 }
 
 // NewRoom returns a memory budget of the given size in bytes.

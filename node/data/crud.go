@@ -95,7 +95,7 @@ func (s *Shards) Holder(ctx context.Context, at Place, column, value string, by 
 	}
 	at.ID = id
 	o, err := s.Get(ctx, at, by)
-	if err == nil && o.text(column) != value { // the object reserved the unique value, but never saved it
+	if err == nil && o.text(column) != value { // the object reserved the unique value, but has not saved it or no longer has it
 		return nil, ErrNotFound
 	}
 	return o, err

@@ -13,6 +13,6 @@
 //
 // Invariants:
 //
-//   - If a caller is not allowed to read an object, the object appears not to exist.
+//   - If a caller is not allowed to read an object, reads and searches behave as if the object did not exist.
 //   - An object's secrets (fields that clients never see) are returned only to the node itself.
 package data

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Errors for refused operations. They might be wrapped with more detail. Any other error is a *wire.Error, and means
-// that the operation's outcome is unknown, unless the error's code indicates otherwise.
+// Errors for refused operations. They might be wrapped with more detail. An operation can also fail because the
+// request's work budget is used up. Any other error is a *wire.Error, and means that the operation's outcome is
+// unknown, unless the error's code indicates otherwise.
 var (
 	ErrNotFound  = errors.New("there is no such object")
 	ErrForbidden = errors.New("this is not allowed")
@@ -77,7 +78,7 @@ type Save struct {
 	Mode  Mode
 
 	Changes []Change
-	Secrets map[string]json.RawMessage // null removes a secret; only the node itself may set them
+	Secrets map[string]json.RawMessage // null removes a secret; only the node itself may set them, except for index keys
 	Unique  []string                   // paths whose string values must be unique in the class
 	Where   json.RawMessage            // a query that the existing object must match
 	If      uint64                     // the version that the object must have, or the save fails with ErrCondition; 0: any

@@ -83,7 +83,7 @@ func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 
 // indexLateSave reindexes an object if the constraints changed during a slow save. New constraints start a scan that
 // indexes the existing objects, but that scan might have missed this object. The save has already succeeded, so errors
-// are ignored, and a later scan indexes the object instead.
+// are ignored. After an error, the object might stay unindexed until the class is scanned again.
 func (s *Shards) indexLateSave(ctx context.Context, used *constraints, id string) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, noticeKey{}, nil), constraintTTL)
 	defer cancel()

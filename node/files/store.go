@@ -31,10 +31,10 @@ var (
 
 // Store stores the contents of files.
 type Store interface {
-	// Put stores everything that it reads from r. After a successful Put, the content survives the loss of a node.
-	// After a failure, the bytes already read from r are discarded.
+	// Put stores everything that it reads from r. After a successful Put, the content survives the loss of a node,
+	// unless only one node is assigned to store it. After a failure, the bytes already read from r cannot be retrieved.
 	Put(ctx context.Context, at Place, r io.Reader) (Content, error)
-	// Open returns a reader for stored content. The reader stops working when ctx is done.
+	// Open returns a reader for stored content. The reader might stop working when ctx is done.
 	Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error)
 
 	// Begin returns a URL to which the client can upload directly, and the initial Content for the file's object. The

@@ -8,8 +8,8 @@ import (
 
 const (
 	// maxPuts limits a node's concurrent uploads from clients. A node accepts twice as many concurrent copies from its
-	// peers. In a cluster of three nodes, that covers all uploads that the two other nodes can accept, so no copy is
-	// refused. Each upload uses up to half a megabyte of memory.
+	// peers. In a cluster of three nodes, that covers all uploads that the two other nodes can accept, so normally no
+	// copy is refused. Each upload uses up to half a megabyte of memory.
 	maxPuts = 32
 	// maxGets limits a node's concurrent reads for clients. Reads for peers have a separate limit of the same size.
 	maxGets = 128

@@ -60,8 +60,8 @@ func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage
 }
 
 // Measure checks the size of a file that was uploaded directly to a bucket. If the file exceeds the limit that applied
-// to its upload, Measure deletes the file and returns a TooLargeError. The content can no longer change once the upload
-// URL has expired. So if the check passes after that time, Measure records that no further check is needed.
+// to its upload, Measure deletes the file and returns a TooLargeError. No new upload can start once the upload URL has
+// expired. So if the check passes after that time, Measure records that no further check is needed.
 func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time.Time) error {
 	content, _ := ContentOf(o.Columns[ColumnContent])
 	if content.Bucket == "" || content.Size == 0 {

@@ -43,8 +43,9 @@ func (l *Line) LogTo(logger *slog.Logger) {
 	}
 }
 
-// Follow makes this chain share its ordering state with old, the chain that it replaces. New actions then wait for the
-// earlier actions that are still in the old chain. Either chain may be nil.
+// Follow makes this chain share its ordering state with old, the chain that it replaces. If this chain has an
+// interceptor that can block, new actions then wait for the earlier actions that are still in the old chain. Either
+// chain may be nil.
 func (l *Line) Follow(old *Line) {
 	if l != nil && old != nil {
 		l.order = old.order

@@ -6,6 +6,6 @@
 //
 //   - An app without interceptors has no chain, and its messages cost nothing extra.
 //   - Interceptors run one after another. The first refusal ends the chain.
-//   - One user's actions in one conversation leave the chain in the order of their arrival,
-//     however long the interceptors take.
+//   - With [Line.Pass], one user's actions in one conversation leave the chain in the order of their arrival, however
+//     long the interceptors take.
 package gate

@@ -68,7 +68,7 @@ type Message struct {
 	ID          wire.MessageID // for Edit and Recall
 	From        wire.UserID    // the same as [Act.By], unless the app sends the message on behalf of a user
 	Body        []byte         // may be replaced, but not modified in place; empty for Recall
-	ContentType string         // as in [state.Message]
+	ContentType string         // as in [state.Message]; may be replaced together with Body
 	Mentions    []wire.UserID
 	MentionAll  bool
 	Targets     []wire.UserID // recipients of a targeted message; empty: all members; an interceptor may change it in a Send

@@ -42,8 +42,8 @@ type Service struct {
 	loading *semaphore.Weighted // number of files being read
 	loaded  *semaphore.Weighted // bytes of source files in memory
 	memory  *semaphore.Weighted // bytes for rendering
-	// minShare is the minimum memory that a job reserves. This minimum limits the number of concurrent jobs to half the
-	// number of cores.
+	// minShare is the minimum memory that a job reserves. This minimum limits the number of jobs that render
+	// concurrently to half of GOMAXPROCS.
 	minShare int64
 	render   func(*plan, context.Context) ([]byte, error)
 

@@ -8,7 +8,7 @@ import (
 // scale reduces a part of an image to a size, and rotates it by an EXIF orientation.
 //
 // The filter is the same as BiLinear in golang.org/x/image/draw. That package's scaler needs 32 bytes for each pair of
-// source row and target column, which is 512 MiB for the largest allowed images. This function keeps only a few rows in
+// source row and target column, which is 512 MiB for 4096 rows and 4096 columns. This function keeps only a few rows in
 // memory.
 func scale(large image.Image, part image.Rectangle, size image.Point, orientation int) *image.RGBA {
 	columns, rows := newAxis(part.Dx(), size.X), newAxis(part.Dy(), size.Y)
