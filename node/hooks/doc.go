@@ -6,5 +6,5 @@
 // refused. Requests from the app's own back end skip these hooks.
 //
 // [Classes] calls the hooks of stored objects and accounts. These hooks also apply to requests from the app's back end,
-// and a request is always refused if its hook cannot be called.
+// and a request is always refused if its before-hook cannot be called.
 package hooks

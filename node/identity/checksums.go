@@ -53,7 +53,7 @@ func sumOf(fs vfs.FS, path string) string {
 
 // Changed returns the path of a file that has changed since the node stopped, and an error that describes the evidence.
 // Both results are empty if nothing has changed. Changed deletes each checksum file whose checksums all match, because
-// the node is about to write to the listed files.
+// the node is about to write to the listed files. If that deletion fails, Changed returns the error without a path.
 func Changed(fs vfs.FS, dir string) (path string, why error) {
 	for _, part := range dataDirs() {
 		sums := fs.PathJoin(dir, part, sumsName)

@@ -64,7 +64,8 @@ func parseCount(text string, fallback, limit int) (int, error) {
 }
 
 // get responds with a report and its evidence: the reported message, its files and, on request, the messages around it.
-// This is the only way in which a moderator's key can read the messages of a conversation.
+// Apart from the copy of the reported message that each report holds, this is the only way in which a moderator's key
+// can read the messages of a conversation.
 func (h *Reports) get(rw http.ResponseWriter, r *http.Request) {
 	withContext, err := parseFlag(r, "context")
 	if err != nil {

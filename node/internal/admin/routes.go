@@ -38,7 +38,8 @@ type Route struct {
 	// Effect determines whether read-only keys are allowed to call the route, and whether the audit log records calls
 	// of the route. The default is [audit.Changes].
 	Effect audit.Effect
-	// Describe, if set, adds fields of the body to the audit entry. Path values are always recorded.
+	// Describe, if set, adds fields of the body to the audit entry. Path values are recorded in any case, except a
+	// {key} that is not a valid key id.
 	Describe Describer
 	// Repeated marks a request that one CLI command sends many times. Identical requests share an audit entry.
 	Repeated bool

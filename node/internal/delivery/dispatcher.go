@@ -46,7 +46,7 @@ const (
 //
 // If a conversation's delivery fails, or takes longer than slowAfter, the conversation goes into the retry queue. The
 // cursor then advances without waiting for that conversation. Retries run in the background, so they delay no other
-// conversation.
+// conversation unless the retry queue is full.
 //
 // The goroutine that calls run owns all mutable fields, except the atomics and channels.
 type dispatcher struct {
@@ -218,7 +218,7 @@ func (t *dispatcher) runRound(ctx context.Context) (more bool, err error) {
 // boundaryOffsets returns the last offset of each conversation that had an event in the round's last millisecond. That
 // millisecond might have begun in the previous round. A new leader might have to search by time, and the time alone
 // does not show which entries of that millisecond were delivered. The new leader uses these offsets to avoid delivering
-// them again.
+// them again. boundaryOffsets returns nil if there are more than [outlet.MaxEdge] such conversations.
 func boundaryOffsets(events []event, previous *outlet.Place) []outlet.Reached {
 	offsets := map[wire.ConversationID]wire.Offset{}
 	if previous.Time == events[len(events)-1].stamp {

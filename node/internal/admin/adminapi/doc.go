@@ -5,6 +5,6 @@
 // So add keys, but never rename or remove one. Package node exports these types as aliases.
 package adminapi
 
-// HeaderDone is a response header. Its value is "no" if the node has not started to run the request. The client can
-// then retry, at this node or at another, and the request will not run twice.
+// HeaderDone is a response header. Its value is "no" if the node has not started to run the request, or if the request
+// has failed and is safe to repeat. The client can then retry, at this node or at another.
 const HeaderDone = "X-Quorate-Done"

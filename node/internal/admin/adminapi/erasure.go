@@ -8,7 +8,7 @@ import (
 // Erased is the proof that a user or a conversation was erased.
 type Erased struct {
 	state.Erasure
-	Rows    int           `json:"rows"`    // rows that were deleted or changed
+	Rows    int           `json:"rows"`    // rows that matched, and were deleted or changed; excludes rows that only lost a copy, such as a quote
 	Checked int           `json:"checked"` // rows of the app that the last scan read without finding a match
 	Purged  []wire.NodeID `json:"purged"`  // nodes that rewrote their stores after the last scan
 

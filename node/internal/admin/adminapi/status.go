@@ -17,7 +17,7 @@ import (
 type Status struct {
 	Cluster string `json:"cluster"`
 	Healthy bool   `json:"healthy"`
-	// Warnings describe the problems that make the cluster unhealthy, or that will soon make it unhealthy.
+	// Warnings describe problems of the cluster. Some of them, such as a slow disk, leave the cluster healthy.
 	Warnings []string `json:"warnings,omitempty"`
 	// Summary is a human-readable list of the warnings and the unhealthy nodes and shards, grouped by cause and zone.
 	Summary []string `json:"summary,omitempty"`

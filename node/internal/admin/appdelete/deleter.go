@@ -47,8 +47,8 @@ type Poller interface {
 // the cluster's metadata. A deletion begins when the meta group closes the app: nodes treat the app as unknown, and its
 // id stays reserved. The Deleter then takes these steps, which a new leader repeats from the start:
 //
-//  1. It waits until all nodes have closed the app. It then waits for drainDelay, so that requests in flight can
-//     finish.
+//  1. It waits until all nodes, except lost ones, have closed the app. It then waits for drainDelay, so that
+//     requests in flight can finish.
 //  2. It removes the app's files. This comes before the rows, because the files are found through the rows of their
 //     objects.
 //  3. It makes each shard delete the app's rows. Each command deletes whole slots (hash buckets of rows), so that a

@@ -10,7 +10,7 @@ import (
 )
 
 // Session records the requests of one session of the native client protocol in the audit log. The sessions of ordinary
-// users are not audited.
+// users are not audited, unless they claim to be the CLI; see [Token].
 type Session struct {
 	Recorder *Recorder
 	Actor    Actor

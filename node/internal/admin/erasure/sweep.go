@@ -142,7 +142,8 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 	return true, nil
 }
 
-// Concerns reports whether an erasure would delete or change a row.
+// Concerns reports whether a row matches an erasure, which would then delete or change the row. It ignores rows from
+// which the erasure would only remove a copy; see [state.Erasure.Scrubs].
 func Concerns(e *state.Erasure, key, value []byte) bool {
 	_, object := matchObject(e, key, value)
 	return object || matchUndoRecord(e, key, value) != nil || matchHookEvent(e, key, value) != nil || e.Concerns(key, value)

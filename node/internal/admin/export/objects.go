@@ -123,7 +123,8 @@ func deviceRecord(d *document.Document, _ wire.UserID) record.Record {
 	}))
 }
 
-// fileRecord omits the file's URL and storage key, because they give access without authentication.
+// fileRecord omits the file's storage key, and the URL of a file whose content the cluster stores, because they give
+// access without authentication.
 func fileRecord(d *document.Document, _ wire.UserID) record.Record {
 	stored := d.Column(files.ColumnContent) != nil
 	return record.Of("file", "id", d.ID, "columns", columnsExcept(d, func(name string) bool {

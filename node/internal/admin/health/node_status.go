@@ -106,8 +106,8 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 	}
 }
 
-// Leaderships are the Raft groups that a node leads. A leader that has lost its quorum steps down within half a second.
-// So a group that the node still leads can be assumed to have a quorum.
+// Leaderships are the Raft groups that a node leads. A leader that has lost its quorum steps down when its lease ends,
+// by default after about a second. So a group that the node still leads can be assumed to have a quorum.
 type Leaderships struct {
 	Shards []wire.ShardID `json:"shards,omitempty"`
 	Meta   bool           `json:"meta,omitempty"` // it leads the meta group
