@@ -36,5 +36,5 @@ func (p Policy) withRules(r Rules) Policy {
 }
 
 // creatorOwns reports whether the creator is the owner whenever they are a member, even after rejoining. This holds
-// under all rules except [RulesPreset].
+// in basic conversations and rooms, under all rules except [RulesPreset].
 func (p *Policy) creatorOwns() bool { return !p.Ranked || p.OwnerStays }
