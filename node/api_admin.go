@@ -4,8 +4,8 @@ import "github.com/quorate/quorate/node/internal/admin/adminapi"
 
 // The JSON bodies of the admin API.
 
-// HeaderDone is the name of a response header. Its value is "no" if the node has not started to execute the request.
-// The client can then retry at any node, without the risk that the request runs twice.
+// HeaderDone is the name of a response header. Its value is "no" if the node has not started to execute the request,
+// or if the request has failed and is safe to repeat. The client can then retry at any node.
 const HeaderDone = adminapi.HeaderDone
 
 // The levels of a [Finding].
