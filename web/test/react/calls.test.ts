@@ -328,23 +328,31 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     await button(page, "Video call").click();
     await tiles(page).toEqual(["BobRinging…", "CyRinging…", "DiRinging…"]);
     const { callId } = await ringing(cy);
-    for (const chat of [bob, cys]) {
+    /** Joins the call, and returns a function that leaves it. */
+    const join = async (chat: typeof bob) => {
       await chat.call("acceptCall", { callId });
       await signal(chat, `join ${callId}`);
       // After three ticks of silence, the kit shows a member as away.
-      const timer = setInterval(
-        () => void signal(chat, `here ${callId}`).catch(() => {}),
-        2000,
-      );
+      let tick: Promise<unknown> | undefined;
+      const timer = setInterval(() => {
+        tick = signal(chat, `here ${callId}`).catch(() => {});
+      }, 2000);
       onTestFinished(() => clearInterval(timer));
-    }
+      return async () => {
+        // As on a real device, the ticks end: "left" may be dropped, and then only silence tells.
+        clearInterval(timer);
+        await tick;
+        await signal(chat, `left ${callId}`);
+      };
+    };
+    const [bobLeaves, cyLeaves] = [await join(bob), await join(cys)];
     await tiles(page).toEqual(["Bob", "Cy", "DiRinging…"]);
     await check(page, "group");
     await di.call("rejectCall", { conversation: ann.id, callId });
-    await signal(bob, `left ${callId}`);
+    await bobLeaves();
     await tiles(page).toEqual(["Cy"]);
     await status(page).toEqual(["In call"]);
-    await signal(cys, `left ${callId}`);
+    await cyLeaves();
     await status(page).toEqual(["Call ended"]);
 
     await stage.api("mute", {
