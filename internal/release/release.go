@@ -6,4 +6,4 @@ package release
 const Version = "0.6.0"
 
 // FormatLevel is the newest format level that this build supports. docs/design/formats.md lists what each level adds.
-const FormatLevel = 22
+const FormatLevel = 23
