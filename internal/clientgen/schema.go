@@ -200,7 +200,7 @@ func (m *Message) contains(target *Message, seen map[*Message]bool) bool {
 
 var (
 	typeLine  = regexp.MustCompile(`^(?:message|enum) (\w+)`)
-	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+;`)
+	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+(?: /\* \w+ \*/)?;`)
 )
 
 // schemaComments returns the comment of each type, and under "Type.name" that of each field and enum value.

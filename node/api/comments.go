@@ -9,7 +9,7 @@ import (
 
 var (
 	typeLine  = regexp.MustCompile(`^(?:message|enum) (\w+)`)
-	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+;`)
+	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+(?: /\* \w+ \*/)?;`)
 	// identifier matches the words of a comment that may be code: a quoted lowercase name, a word with an underscore,
 	// or a capitalized word.
 	identifier = regexp.MustCompile(`"[a-z_.]+"|\b\w+_\w+\b|\b[A-Z][A-Za-z]+\b`)
