@@ -189,7 +189,7 @@ func propertiesRecord(all []Property) (r record.Record) {
 
 // contentFields describes the body of a message.
 func contentFields(contentType string, body []byte) record.Record {
-	text := wire.ReadableText(contentType, body)
+	text := wire.ReadableText(ShownType(contentType), body)
 	r := record.Record{"text", text, "content_type", ShownType(contentType)}
 	if text != string(body) {
 		r = r.With("body", record.Bytes(body))

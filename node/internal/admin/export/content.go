@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -70,16 +71,15 @@ func (p *page) noteMissing(why string) {
 // maxNameRunes keeps a file name within the 255-byte limit of file systems.
 const maxNameRunes = 60
 
-// safeName turns an uploader's file name into one that is safe on any system. It keeps the extension.
+// safeName turns an uploader's file name into one that is safe on any system. It keeps the extension, and all that a
+// script needs to spell a word: letters, digits, combining marks and joiners. It also keeps emoji.
 func safeName(name string) string {
 	runes := []rune(strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '.' || r == '-' {
+		if unicode.In(r, unicode.Letter, unicode.Number, unicode.Mark, unicode.Join_Control, unicode.So) || r == '.' || r == '-' {
 			return r
 		}
 		return '_'
 	}, name))
-	if name = strings.Trim(string(runes[max(0, len(runes)-maxNameRunes):]), "."); name == "" {
-		return "file"
-	}
-	return name
+	name = string(runes[max(0, len(runes)-maxNameRunes):])
+	return cmp.Or(strings.Trim(strings.TrimLeftFunc(name, unicode.IsMark), "."), "file")
 }

@@ -55,6 +55,8 @@ func TestSafeName(t *testing.T) {
 	for name, want := range map[string]string{
 		"照片 1.jpg": "照片_1.jpg", `../..\a:b`: "_.._a_b", "": "file", "..": "file", "a\u202egpj.exe\x00": "a_gpj.exe_",
 		strings.Repeat("x", 300) + ".png": strings.Repeat("x", 56) + ".png",
+		"रिपोर्ट.pdf":                     "रिपोर्ट.pdf", "รายงานที่๑.pdf": "รายงานที่๑.pdf", "نامه\u200cها.txt": "نامه\u200cها.txt", "e\u0301te\u0301 ☕.png": "e\u0301te\u0301_☕.png",
+		"कि" + strings.Repeat("x", 55) + ".png": strings.Repeat("x", 55) + ".png", // a mark does not outlast its letter
 	} {
 		if got := safeName(name); got != want {
 			t.Errorf("safeName(%q) = %q, want %q", name, got, want)
