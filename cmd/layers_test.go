@@ -86,7 +86,7 @@ var layers = map[string]int{
 	"internal/tracing":                        6,
 	"internal/tracing/otlp":                   7,
 	"internal/truncate":                       1,
-	"internal/usercontent":                    2,
+	"internal/usercontent":                    3,
 	"internal/wechat":                         2,
 	"internal/wechat/wechattest":              1,
 	"mutant":                                  1,

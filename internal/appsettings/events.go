@@ -22,7 +22,15 @@ type BeforeHookSettings struct {
 	URL      string
 	Patience time.Duration // the timeout of one call
 	Down     string        // if the hook gives no response: [HookDownPass] allows the request, [HookDownRefuse] refuses it
+	Texts    string        // which texts outside messages the hook checks: [HookTextsRequests], [HookTextsAll] or [HookTextsNone]
 }
+
+// The values of the setting events.before.texts.
+const (
+	HookTextsRequests = "requests" // invitations, friend requests and join requests
+	HookTextsAll      = "all"      // also names, statuses, reactions and reasons
+	HookTextsNone     = "none"
+)
 
 // CheckEventSecret validates a webhook secret. Its error does not repeat the secret.
 func CheckEventSecret(text string) error {
@@ -39,6 +47,8 @@ func (s *Settings) events() []setting {
 		webhook(eventsPrefix+"before", &before.URL, "URL of the before-hook, which is called before a message or conversation is stored or changed. Its requests are signed with events.secret."),
 		timeout,
 		choice(eventsPrefix+"before.down", &before.Down, []string{HookDownPass, HookDownRefuse}, "What happens to a request when the server in events.before gives no valid response in time."),
+		choice(eventsPrefix+"before.texts", &before.Texts, []string{HookTextsRequests, HookTextsAll, HookTextsNone},
+			"What the before-hook checks besides messages and conversations: invitations, friend requests and join requests; or those and all names, statuses, reactions and reasons."),
 		webhook(eventsPrefix+"webhook", &s.Events.URL, "URL of the webhook that receives the events of conversations."),
 		checked(Setting{
 			Name: eventsPrefix + "secret", Default: "none", Values: "whsec_ and the base64 of 24 to 64 random bytes",

@@ -58,9 +58,21 @@ type Act struct {
 	// Names holds short texts that other users will see, such as a name, a nickname, a status or a quote. A message's
 	// body is not among them. An interceptor is allowed to replace these texts.
 	Names []string
+	// Source says where Names come from. It is nil if they are not from a request of the native protocol.
+	Source *Source
 
 	// Change is the reason why an interceptor changed the message; nil: it is unchanged. See [Act.Replace].
 	Change *Change
+}
+
+// Source describes the request that the texts in [Act.Names] belong to.
+type Source struct {
+	Request string   // the operation, such as "invite_users"
+	Fields  []string // the field of each text, such as "text"
+	// Note is the index of the text that reaches strangers, as an invitation's does, or -1.
+	Note int
+	// Recipients are the users who get the note. It is empty if the conversation's managers get it.
+	Recipients []wire.UserID
 }
 
 // Message is the message being sent, or the new content of an edited one.

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -30,13 +31,14 @@ const (
 //
 //nolint:gochecknoglobals // a table
 var hookTypes = map[gate.Kind]string{
-	gate.Send:   "A user is about to send a message",
+	gate.Send:   "A user is about to send a message, an invitation, a friend request, or a join request with a text",
 	gate.Edit:   "A user is about to edit a message",
 	gate.Recall: "A user is about to recall a message",
 	gate.Start:  "A user is about to create a conversation",
 	gate.Add:    "A user is about to join, or to add members",
 	gate.Remove: "A user is about to leave, or to remove or ban members",
 	gate.Update: "A user is about to update a conversation",
+	gate.Name:   "A user is about to set a name, a status, a reaction or a reason, if `events.before.texts` is `all`",
 }
 
 // Before is the before-hook: it calls an app's server before a message or conversation is stored or changed. It
@@ -67,19 +69,67 @@ type hookResponse struct {
 	Detail string          `json:"detail,omitempty" help:"an explanation, which the sender gets"`
 	Text   *string         `json:"text,omitempty" help:"replaces the message's text"`
 	Typed  json.RawMessage `json:"typed,omitempty" help:"replaces the whole message, in the JSON of LeanCloud's SDKs"`
+
+	Texts map[string]string `json:"texts,omitempty" help:"replaces some of the request's texts, by field"`
 }
 
 // Waits implements [gate.Gate]. It returns true because Pass blocks on the app's server.
 func (*Before) Waits() bool { return true }
 
-// Pass implements [gate.Gate]. It calls the hook for a user's action, and applies the response. If the hook fails, the
-// app's settings decide whether the action is allowed.
+// FiltersNames implements [gate.NameFilter].
+func (*Before) FiltersNames() {}
+
+var _ gate.NameFilter = (*Before)(nil)
+
+// Pass implements [gate.Gate]. It calls the hook for a user's action, and for the action's note if it has one. The two
+// calls share one timeout.
 func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
-	if a.By == "" || hookTypes[a.Kind] == "" {
+	note := b.noteOf(a)
+	checksAct := hookTypes[a.Kind] != "" && (a.Kind != gate.Name || note == nil && a.Source != nil && b.settings.Before.Texts == appsettings.HookTextsAll)
+	if a.By == "" || !checksAct && note == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, b.settings.Before.Patience)
 	defer cancel()
+	if checksAct {
+		if refusal := b.check(ctx, a); refusal != nil || note == nil {
+			return refusal
+		}
+		note.Message.Body = []byte(a.Names[a.Source.Note]) // the response may have replaced it
+	}
+	refusal := b.check(ctx, note)
+	if note.Change != nil {
+		a.Names[a.Source.Note] = wire.ReadableText("", note.Message.Body)
+	}
+	return refusal
+}
+
+// noteOf returns an invitation, a friend request or a join request as the sending of a message, or nil for any other
+// action. The result shares its Names with a.
+//
+// A type of their own would not do. A hook that was written without them in mind would let their texts pass unchecked,
+// or fail at the unknown type.
+func (b *Before) noteOf(a *gate.Act) *gate.Act {
+	if a.Source == nil || a.Source.Note < 0 || b.settings.Before.Texts == appsettings.HookTextsNone {
+		return nil
+	}
+	text, to := a.Names[a.Source.Note], a.Source.Recipients
+	if text == "" && len(to) == 0 {
+		return nil
+	}
+	note := &gate.Act{
+		Kind: gate.Send, App: a.App, By: a.By, Conversation: a.Conversation, Users: to, Names: a.Names, Source: a.Source,
+		Message: gate.Message{From: a.By, Body: []byte(text), ContentType: state.PlainContent, Targets: to},
+	}
+	if note.Conversation == "" && len(to) == 1 {
+		note.Conversation = state.PairOf(a.By, to[0])
+	}
+	return note
+}
+
+// check calls the hook once, and applies the response. If the hook fails, the app's settings decide whether the action
+// is allowed.
+func (b *Before) check(ctx context.Context, a *gate.Act) *gate.Refusal {
 	response, err := b.call(ctx, a)
 	if err == nil && !response.Refuse {
 		err = response.apply(a)
@@ -106,12 +156,23 @@ func (b *Before) call(ctx context.Context, a *gate.Act) (*hookResponse, error) {
 	}
 	now := b.wall.Millis()
 	d := eventData{App: a.App, Conversation: a.Conversation, By: a.By, Users: a.Users, Changed: a.Attributes}
+	if a.Source != nil {
+		d.Request, d.Texts = a.Source.Request, map[string]string{}
+		for i, field := range a.Source.Fields {
+			if a.Names[i] != "" {
+				d.Texts[field] = a.Names[i]
+			}
+		}
+	}
 	if a.Kind == gate.Send || a.Kind == gate.Edit || a.Kind == gate.Recall {
 		d.Message = messageOf(&state.Message{
 			ID: a.Message.ID, From: a.Message.From, Timestamp: now, Body: a.Message.Body, ContentType: a.Message.ContentType,
 			Mentions: a.Message.Mentions, MentionAll: a.Message.MentionAll, Targets: a.Message.Targets,
 		})
 		d.Message.Streaming = a.Message.Stream != nil && a.Message.Stream.Open
+		if a.Source != nil && a.Source.Note >= 0 { // its readers see a note as it is, even if it looks like a typed message
+			d.Message.Text, d.Message.Typed = string(a.Message.Body), nil
+		}
 	}
 	body, err := json.Marshal(event{Type: a.Kind.String(), Timestamp: time.UnixMilli(now).UTC(), Data: d})
 	if err != nil {
@@ -135,8 +196,23 @@ func (b *Before) call(ctx context.Context, a *gate.Act) (*hookResponse, error) {
 
 var errBadReplacement = errors.New("its answer has no message that could be sent")
 
-// apply replaces the content of a message as the response specifies.
+// apply replaces an action's texts and message as the response specifies. After an error it has changed nothing.
 func (s *hookResponse) apply(a *gate.Act) error {
+	for field := range s.Texts {
+		if a.Source == nil || !slices.Contains(a.Source.Fields, field) {
+			return fmt.Errorf("its answer replaces the text %.64q, which the request does not have", field)
+		}
+	}
+	if err := s.replaceMessage(a); err != nil {
+		return err
+	}
+	for field, text := range s.Texts {
+		a.Names[slices.Index(a.Source.Fields, field)] = text
+	}
+	return nil
+}
+
+func (s *hookResponse) replaceMessage(a *gate.Act) error {
 	body, contentType := a.Message.Body, a.Message.ContentType
 	switch {
 	case a.Kind != gate.Send && a.Kind != gate.Edit:

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/outbound"
+	"github.com/quorate/quorate/wire"
 )
 
 // TestBefore has each answer of an app's server, and what becomes of the message.
@@ -64,6 +66,57 @@ func TestBefore(t *testing.T) {
 		}
 		if result != c.want || got.Type != "message.send" || got.Data.By != "tom" || got.Data.Message.Text != "tea?" {
 			t.Errorf("%s: %s after %+v, want %s", name, result, got, c.want)
+		}
+	}
+}
+
+func TestBeforeChecksTexts(t *testing.T) {
+	act := func(kind gate.Kind, request, text string, note int, to ...wire.UserID) *gate.Act {
+		return &gate.Act{Kind: kind, By: "eve", Names: []string{text}, Source: &gate.Source{Request: request, Fields: []string{"text"}, Note: note, Recipients: to}}
+	}
+	invite := func(text string) *gate.Act { return act(gate.Name, "invite_users", text, 0, "ann", "bob") }
+	join := func(text string) *gate.Act { return act(gate.Add, "request_join", text, 0) }
+	status := func() *gate.Act { return act(gate.Name, "set_status", "hi", -1) }
+	const typed = `{"_lctype":-1,"_lctext":"hi","x":"spam"}`
+	for name, c := range map[string]struct {
+		act             *gate.Act
+		setting, answer string
+		calls, result   string
+	}{
+		"an invitation":               {invite("hi"), "", `{}`, `message.send invite_users [ann bob] "hi";`, "hi"},
+		"one without a text":          {invite(""), "", `{"refuse":true}`, `message.send invite_users [ann bob] "";`, "refused"},
+		"one that looks typed":        {invite(typed), "", `{"text":"hi"}`, fmt.Sprintf(`message.send invite_users [ann bob] %q;`, typed), "hi"},
+		"its text is removed":         {invite("hi"), "all", `{"text":""}`, `message.send invite_users [ann bob] "hi";`, ""},
+		"turned off":                  {invite("hi"), "none", `{"refuse":true}`, ``, "hi"},
+		"a join request":              {join("hi"), "", `{"text":"ho"}`, `member.add request_join [];message.send request_join [] "hi";`, "ho"},
+		"one that is refused at once": {join("hi"), "", `{"refuse":true}`, `member.add request_join [];`, "refused"},
+		"a silent one":                {&gate.Act{Kind: gate.Add, By: "eve", Names: []string{""}}, "", `{}`, `member.add  [];`, ""},
+		"a status":                    {status(), "", `{"refuse":true}`, ``, "hi"},
+		"a status, on request":        {status(), "all", `{"texts":{"text":"ho"}}`, `name.set set_status [];`, "ho"},
+		"an unknown field":            {status(), "all", `{"texts":{"name":"ho"}}`, `name.set set_status [];`, "refused"},
+	} {
+		calls := ""
+		server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+			var got struct {
+				Type string
+				Data eventData
+			}
+			_ = json.NewDecoder(r.Body).Decode(&got)
+			if calls += fmt.Sprint(got.Type, " ", got.Data.Request, " ", got.Data.Users); got.Data.Message != nil {
+				calls += fmt.Sprintf(" %q", got.Data.Message.Text)
+			}
+			calls += ";"
+			_, _ = io.WriteString(rw, c.answer)
+		}))
+		settings := appsettings.BeforeHookSettings{URL: server.URL, Patience: time.Minute, Down: "refuse", Texts: c.setting}
+		refusal := NewBefore(appsettings.EventSettings{Before: settings}, outbound.New("127.0.0.1"), clock.System, slog.New(slog.DiscardHandler)).Pass(t.Context(), c.act)
+		server.Close()
+		result := c.act.Names[0]
+		if refusal != nil {
+			result = "refused"
+		}
+		if calls != c.calls || result != c.result {
+			t.Errorf("%s: %q after %s, want %q after %s", name, result, calls, c.result, c.calls)
 		}
 	}
 }

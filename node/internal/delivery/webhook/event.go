@@ -41,6 +41,8 @@ type eventData struct {
 	Until        int64               `json:"until,omitempty" help:"when a mute or ban ends, in Unix milliseconds; absent: never"`
 	Expired      bool                `json:"expired,omitempty" help:"the conversation's lifetime has ended"`
 	Changed      json.RawMessage     `json:"changed,omitempty" help:"the name, properties or attributes that were set, with null for a removed one; or all counters"`
+	Request      string              `json:"request,omitempty" help:"in a hook with texts, and for an invitation or friend request: the request, such as invite_users"`
+	Texts        map[string]string   `json:"texts,omitempty" help:"in a hook: the request's short texts that other users will see, by field"`
 	Reaction     *reaction           `json:"reaction,omitempty" schema:"WebhookReaction" help:"the reaction that was added or removed"`
 	Message      *message            `json:"message,omitempty" schema:"WebhookMessage" help:"the message concerned"`
 }

@@ -63,7 +63,7 @@ func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
 // Act describes a request for interceptors. It returns nil if interceptors do not apply to the operation, or if the
 // request is invalid and its handler will refuse it anyway.
 func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
-	if op.Hook == nil && op.Names == nil || op.checkCaller(&caller) != nil {
+	if op.Hook == nil && textsOf()[op.Name].texts == nil || op.checkCaller(&caller) != nil {
 		return nil
 	}
 	// Validate the request by converting it to a command. Two cases cannot be converted: a unique conversation has no
@@ -74,7 +74,8 @@ func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
 			return nil
 		}
 	}
-	act := &gate.Act{App: caller.App, By: caller.User, Message: gate.Message{From: caller.User}, Names: op.namesIn(req)}
+	act := &gate.Act{App: caller.App, By: caller.User, Message: gate.Message{From: caller.User}}
+	op.describeTexts(act, req)
 	if op.Hook != nil {
 		act.Kind = op.Hook.Kind
 		op.Hook.describe(act, req)
@@ -90,7 +91,7 @@ func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
 
 // Rewrite copies what interceptors have changed in an act into its request.
 func (op *Operation) Rewrite(act *gate.Act, req *pb.Request) {
-	op.setNames(req, act.Names)
+	op.rewriteTexts(act, req)
 	if op.Hook != nil && op.Hook.rewrite != nil {
 		op.Hook.rewrite(act, req)
 	}

@@ -50,28 +50,20 @@ func scheduledMessage(_ *pb.Request, r kernel.Result) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Scheduled{Scheduled: &pb.Scheduled{ScheduledId: r.Count, SendMillis: r.Timestamp}}}
 }
 
-// describeSchedule fills in act so that the app's interceptors check a scheduled message like an ordinary send. It puts
-// the text that the message quotes into act.Names, because word lists filter the strings in that field.
+// describeSchedule fills in act so that the app's interceptors check a scheduled message like an ordinary send.
 //
 // If the request has no message, there is nothing to check. describeSchedule then sets act.Kind to 0, which makes the
 // request skip the interceptors.
 func describeSchedule(act *gate.Act, req *pb.Request) {
-	m := req.GetScheduleMessage().GetMessage()
-	if m == nil {
+	if req.GetScheduleMessage().GetMessage() == nil {
 		act.Kind = 0
 		return
 	}
-	act.Names = []string{m.GetQuote()}
 	describeSend(act, innerSend(req))
 }
 
 // rewriteSchedule copies the interceptors' changes back into the request.
-func rewriteSchedule(act *gate.Act, req *pb.Request) {
-	if len(act.Names) > 0 {
-		req.GetScheduleMessage().GetMessage().Quote = act.Names[0]
-	}
-	rewriteSend(act, innerSend(req))
-}
+func rewriteSchedule(act *gate.Act, req *pb.Request) { rewriteSend(act, innerSend(req)) }
 
 func cancelScheduled(c *call) kernel.Command {
 	r := c.req.GetCancelScheduled()

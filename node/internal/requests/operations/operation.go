@@ -39,10 +39,9 @@ type Operation struct {
 	// AllowsBanned lets the server API run the request on behalf of a user who is banned from the app or erased. It is
 	// set for the few requests with which a back end inspects a user or signs the user out.
 	AllowsBanned bool
-	// Hook describes the request for the app's hooks and word filters, before it runs. It may be nil.
+	// Hook describes the request's message or change of members for the app's hooks and word filters. It may be nil.
+	// Other texts need no Hook: the schema declares them (see package usercontent).
 	Hook *Hook
-	// Names lists the request's string fields that other users will see. Word lists filter them.
-	Names []protoreflect.Name
 	// Rate is the class of rate limit that the request belongs to.
 	Rate RateClass
 	// Effect says whether read-only operator keys are allowed to make the request, and whether the audit log records

@@ -14,7 +14,7 @@ import (
 var table = []*Operation{
 	// Conversations.
 	{
-		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyLevel, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Names: names("name"), Rate: NewConversations, Order: ByConversation,
+		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyLevel, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Rate: NewConversations, Order: ByConversation,
 		Command: createConversation, Result: createdConversation, Handle: handleCreateConversation,
 	},
 	{
@@ -34,7 +34,7 @@ var table = []*Operation{
 		Query: listConversations,
 	},
 	{
-		Name: "update_conversation", Label: "conversation.update", Level: 1, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Update, describeUpdate), Names: names("name"), Rate: Writes,
+		Name: "update_conversation", Label: "conversation.update", Level: 1, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Update, describeUpdate), Rate: Writes,
 		Command: updateConversation,
 	},
 	{Name: "set_policy", Level: 8, FieldLevel: policyLevel, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy, Handle: runScreened},
@@ -60,7 +60,7 @@ var table = []*Operation{
 		Command: addMembers, Handle: runScreened,
 	},
 	{
-		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalLevel, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Names: names("reason"), Rate: Writes,
+		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalLevel, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Rate: Writes,
 		Command: removeMembers,
 	},
 	{
@@ -68,13 +68,13 @@ var table = []*Operation{
 		Query: listMembers,
 	},
 	{Name: "get_members", Response: "members", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getMembers},
-	{Name: "set_member", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("nickname"), Rate: Writes, Command: setMember},
+	{Name: "set_member", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Command: setMember},
 	{Name: "set_role", Label: "member.set_role", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setRole},
 	{
-		Name: "request_join", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeRequestJoin), Names: names("text"), Rate: Writes,
+		Name: "request_join", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeRequestJoin), Rate: Writes,
 		Command: requestJoin, Result: requestedJoin, Handle: runScreened,
 	},
-	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Names: names("reason"), Rate: Writes, Command: decideJoin},
+	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Rate: Writes, Command: decideJoin},
 	{
 		Name: "list_join_requests", Response: "join_requests", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listJoinRequests, Handle: handleListJoinRequests,
@@ -94,7 +94,7 @@ var table = []*Operation{
 		Name: "join_by_link", Response: "joined_by_link", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeJoinByLink), Rate: Writes, Order: ByUser,
 		Handle: inSteps(joinByLink),
 	},
-	{Name: "invite_users", Level: 22, Callers: Anyone, StoppedBy: Ban, Names: names("text"), Rate: Writes, Command: inviteUsers, Handle: handleInviteUsers},
+	{Name: "invite_users", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: inviteUsers, Handle: handleInviteUsers},
 	{
 		Name: "list_invitations", Response: "invitations", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listInvitations, Handle: handleListInvitations,
@@ -104,7 +104,7 @@ var table = []*Operation{
 
 	// Moderation.
 	{Name: "mute", Label: "member.mute", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: mute},
-	{Name: "ban", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeBan), Names: names("reason"), Rate: Writes, Command: ban},
+	{Name: "ban", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeBan), Rate: Writes, Command: ban},
 	{Name: "list_bans", Response: "bans", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listBans},
 	{Name: "kick_user", Level: 8, Callers: AppOnly, Rate: Writes, Command: kickUser},
 	{Name: "export_user", Response: "user_export", Level: 22, Callers: AppOnly, Rate: Searches, Effect: audit.Exports, Handle: inSteps(exportUser)},
@@ -112,7 +112,7 @@ var table = []*Operation{
 
 	// Messages.
 	{
-		Name: "send_message", Label: "message.send", Response: "sent", Level: 1, FieldLevel: sendLevel, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSend, rewriteSend}, Names: names("quote"), Rate: Sends,
+		Name: "send_message", Label: "message.send", Response: "sent", Level: 1, FieldLevel: sendLevel, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSend, rewriteSend}, Rate: Sends,
 		Prepare: prepareSend, Command: sendMessage, Result: sentMessage, Handle: handleSendMessage,
 	},
 	{
@@ -155,7 +155,7 @@ var table = []*Operation{
 	{Name: "open_account_chat", Response: "conversation", Level: 22, Callers: UsersOnly, Rate: NewConversations, Order: Unordered, Handle: inSteps(openAccountChat)},
 
 	// Reactions, extensions, pins and read receipts of messages.
-	{Name: "react", Level: 8, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("emoji"), Rate: Sends, Command: react},
+	{Name: "react", Level: 8, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends, Command: react},
 	{Name: "list_reactors", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReactors},
 	{
 		Name: "set_extensions", Response: "extensions", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Sends,
@@ -174,7 +174,7 @@ var table = []*Operation{
 	{Name: "mark_thread_read", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Rate: Housekeeping, Command: markThreadRead},
 	{Name: "list_thread_followers", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listThreadFollowers},
 	{
-		Name: "create_topic", Response: "conversation", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Start, describeCreateTopic), Names: names("name"), Rate: NewConversations,
+		Name: "create_topic", Response: "conversation", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Start, describeCreateTopic), Rate: NewConversations,
 		Command: createTopic, Result: createdTopic,
 	},
 	{Name: "delete_topics", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: deleteTopics},
@@ -183,7 +183,7 @@ var table = []*Operation{
 	{Name: "list_mentions", Response: "mentions", Level: 18, Callers: UsersOnly, Rate: Reads, Effect: audit.ReadsMessages, Handle: viaChat(chat.Client.ListMentions)},
 
 	// Files.
-	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("name"), Rate: Writes, Order: Unordered, Handle: inSteps(beginUpload)},
+	{Name: "begin_upload", Response: "upload", Level: 12, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Order: Unordered, Handle: inSteps(beginUpload)},
 	{Name: "finish_upload", Response: "uploaded", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: Unordered, Handle: inSteps(finishUpload)},
 	{Name: "get_file_links", Response: "file_links", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(getFileLinks)},
 
@@ -215,12 +215,12 @@ var table = []*Operation{
 	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
 
 	// Profiles, presence and friends.
-	{Name: "set_profile", Level: 8, Callers: Anyone, Names: names("name"), Rate: Writes, Command: setProfile, Handle: handleSetProfile},
-	{Name: "set_status", Level: 8, Callers: Anyone, Names: names("status"), Rate: Writes, Command: setStatus, Handle: handleSetStatus},
+	{Name: "set_profile", Level: 8, Callers: Anyone, Rate: Writes, Command: setProfile, Handle: handleSetProfile},
+	{Name: "set_status", Level: 8, Callers: Anyone, Rate: Writes, Command: setStatus, Handle: handleSetStatus},
 	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.GetPeople)},
 	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "people", Handle: changeWatch},
 	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListContacts)},
-	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Names: names("text"), Rate: FriendRequests, Order: ByUser, Handle: viaChat(chat.Client.AddFriend)},
+	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: FriendRequests, Order: ByUser, Handle: viaChat(chat.Client.AddFriend)},
 	{Name: "decide_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.DecideFriend)},
 	{Name: "set_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Command: setFriend},
 	{Name: "remove_friends", Level: 8, Callers: UsersOnly, StoppedBy: Block | Unfriend, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.RemoveFriends)},
@@ -228,12 +228,12 @@ var table = []*Operation{
 
 	// Calls.
 	{
-		Name: "start_call", Response: "call_started", Level: 13, FieldLevel: soundLevel, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
+		Name: "start_call", Response: "call_started", Level: 13, FieldLevel: soundLevel, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Rate: Sends,
 		Command: startCall, Result: startedCall, Handle: handleStartCall,
 	},
-	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Names: names("data"), Rate: Writes, Command: acceptCall},
-	{Name: "reject_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Names: names("data"), Rate: Writes, Command: rejectCall},
-	{Name: "cancel_call", Level: 13, Callers: Anyone, StoppedBy: Ban, Names: names("data"), Rate: Writes, Command: cancelCall},
+	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Rate: Writes, Command: acceptCall},
+	{Name: "reject_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: rejectCall},
+	{Name: "cancel_call", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: cancelCall},
 	{Name: "get_call", Response: "call", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getCall},
 	{Name: "list_calls", Response: "calls", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listCalls, Handle: handleListCalls},
 	{Name: "get_call_token", Response: "call_token", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Rate: Reads, Effect: audit.ReadsSecrets, Handle: inSteps(getCallToken)},

@@ -2,6 +2,7 @@ package operations
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/golden"
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/usercontent"
+	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -55,17 +58,45 @@ func TestRowsAreFilledIn(t *testing.T) {
 				t.Errorf("%s has %s", op.Name, problem)
 			}
 		}
-		for _, name := range op.Names {
-			if f := op.message(op.NewRequest()).Descriptor().Fields().ByName(name); f == nil || f.Kind() != protoreflect.StringKind || f.IsList() {
-				t.Errorf("%s has %s in Names, which is not one of its string fields", op.Name, name)
-			}
-		}
 		if op.Command == nil {
 			continue
 		}
 		resp := op.ResponseTo(op.Label, op.NewRequest(), kernel.Result{}).ProtoReflect()
 		if got := resp.WhichOneof(resp.Descriptor().Oneofs().Get(0)).Name(); string(got) != op.Response {
 			t.Errorf("%s responds with %s, but its row says %s", op.Name, got, op.Response)
+		}
+	}
+}
+
+// TestDeclaredTextsReachInterceptors: hooks and word lists get each field that the schema declares as a text for others.
+func TestDeclaredTextsReachInterceptors(t *testing.T) {
+	for _, op := range All() {
+		notes := 0
+		for _, f := range usercontent.Fields(op.message(op.NewRequest()).Descriptor()) {
+			if f.Class == usercontent.Message && op.Hook == nil {
+				t.Errorf("%s has a message's content in %s, but no Hook", op.Name, f.Name())
+			}
+			if f.Class != usercontent.Shown && f.Class != usercontent.Note {
+				continue
+			}
+			if f.Path[len(f.Path)-1].Kind() != protoreflect.StringKind || slices.ContainsFunc(f.Path, protoreflect.FieldDescriptor.IsList) {
+				t.Fatalf("%s.%s is not a single string, which describeTexts cannot handle yet", op.Name, f.Name())
+			}
+			req, act := op.NewRequest(), &gate.Act{}
+			f.Set(op.message(req), "rude")
+			op.describeTexts(act, req)
+			i := slices.Index(act.Names, "rude")
+			act.Names[i] = "***"
+			op.rewriteTexts(act, req)
+			if got := f.Strings(op.message(req)); got[0] != "***" || act.Source.Fields[i] != f.Name() || (act.Source.Note == i) != (f.Class == usercontent.Note) {
+				t.Errorf("%s.%s is %q, and described as %+v", op.Name, f.Name(), got, act.Source)
+			}
+			if f.Class == usercontent.Note {
+				notes++
+			}
+		}
+		if notes > 1 {
+			t.Errorf("%s has %d notes, but hooks get only one", op.Name, notes)
 		}
 	}
 }
@@ -176,10 +207,7 @@ func TestReference(t *testing.T) {
 		if !op.AllowsBanned && op.Callers != AppOnly {
 			stops = append(stops, "app ban")
 		}
-		hook, level := "", fmt.Sprint(op.Level)
-		if op.Hook != nil {
-			hook = "`" + op.Hook.Kind.String() + "`"
-		}
+		hook, level := strings.Join(hookTypesOf(op), ", "), fmt.Sprint(op.Level)
 		if op.FieldLevel != nil {
 			level += ", some fields more"
 		}
@@ -189,4 +217,19 @@ func TestReference(t *testing.T) {
 			map[RateClass]string{Housekeeping: "housekeeping", Reads: "reads", Sends: "sends", NewConversations: "new conversations", FriendRequests: "friend requests", Writes: "writes", Searches: "searches"}[op.Rate], level)
 	}
 	golden.Section(t, "../../../../docs/reference/operations.md", "operations", out.String())
+}
+
+// hookTypesOf returns the types under which an app's hook gets a request, in Markdown.
+func hookTypesOf(op *Operation) (types []string) {
+	texts := textsOf()[op.Name].texts
+	if op.Hook != nil {
+		types = append(types, "`"+op.Hook.Kind.String()+"`")
+	}
+	if slices.ContainsFunc(texts, func(f usercontent.Field) bool { return f.Class == usercontent.Note }) {
+		types = append(types, "`message.send`")
+	}
+	if types == nil && texts != nil {
+		types = append(types, "`name.set`")
+	}
+	return types
 }
