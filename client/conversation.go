@@ -205,6 +205,11 @@ func (v *Conversation) Update(ctx context.Context, u Update) error {
 	return err
 }
 
+// Report reports a group to the app's moderators. Reporting it again has no effect until a moderator has decided.
+func (v *Conversation) Report(ctx context.Context, reason string) error {
+	return onlyError(read(ctx, v.link, &pb.Report{Conversation: string(v.id), Reason: reason}))
+}
+
 // Destroy ends the conversation for everybody. Its id is never used again.
 func (v *Conversation) Destroy(ctx context.Context) error {
 	_, err := v.link.change(ctx, "conversation.destroy", v.id, &pb.Request{Op: &pb.Request_DestroyConversation{

@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -176,4 +177,22 @@ func (r *markerRun) checkExport() {
 	if hash := strings.Trim(string(people.Moving(account).Columns["password"]), `"`); hash != "" && strings.Contains(text, hash) || len(missing) > 0 {
 		r.t.Errorf("the export has the password's hash, or lacks %v", missing)
 	}
+}
+
+func TestExportHasWhatReadersSaw(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, bob := s.fileUser("ann"), s.user("bob")
+		tea := ann.group("tea", client.Work, "bob")
+		sent := ann.send(tea, client.Draft{Elements: []client.Element{ann.upload(tea, "रिपोर्ट.pdf", "data"), {Text: "मेरी रिपोर्ट"}}})
+		s.ok(bob.message(tea, sent).Report(s.ctx, ""))
+		s.says("ok", s.outcomeFor("ann", "send_message", `{"conversation":"tea","poll":{"question":"Tea?","options":["Yes","No"]}}`))
+		type texts []struct{ Text string }
+		var shown struct{ Messages texts }
+		var exported texts
+		_, history := s.call(AppInfo{}, "bob", "history", `{"conversation":"tea","oldest_first":true}`)
+		all, _ := s.export(AppInfo{}, "ann", nil)
+		s.ok(errors.Join(json.Unmarshal([]byte(history), &shown), json.Unmarshal([]byte(all["messages.json"]), &exported)))
+		s.same(exported, shown.Messages)
+		s.says("data 2", all["files/1-रिपोर्ट.pdf"], strings.Count(all.text(), `"text": "मेरी रिपोर्ट"`)) // in the message, and in the report
+	})
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -81,6 +82,9 @@ func reportedText(r *moderation.Report) string {
 	if u := r.User; u != nil {
 		return oneLine(strings.TrimSpace(fmt.Sprintf("(user) %s %s", u.ID, u.Name)))
 	}
+	if g := r.Group; g != nil {
+		return oneLine(strings.TrimSpace(fmt.Sprintf("(group) %s %s", r.Conversation, g.Name)))
+	}
 	m := client.Message{Body: []byte(r.Message.Text), ContentType: r.Message.ContentType}
 	if r.Message.Bytes != nil {
 		m.Body = r.Message.Bytes
@@ -88,6 +92,9 @@ func reportedText(r *moderation.Report) string {
 	author, text := string(r.Message.From), shownText(&m)
 	if r.Message.Editor != "" {
 		author += " (edited by " + string(r.Message.Editor) + ")"
+	}
+	if answered := cmp.Or(r.Message.ReplyTo, r.Message.Thread); answered != "" {
+		author += " (in reply to " + string(answered) + ")"
 	}
 	if len(r.Message.Files) > 0 {
 		text += fmt.Sprintf(" (files of %s: %s)", r.Conversation, strings.Join(r.Message.Files, " "))
@@ -139,6 +146,10 @@ func verdictText(r *moderation.Report, v moderation.Verdict) string {
 		return fmt.Sprintf(`the report of %s was upheld; to ban them, run "quorate user ban"`, who)
 	case r.User != nil:
 		return fmt.Sprintf("the report of %s was dismissed", who)
+	case r.Group != nil && v == moderation.Remove:
+		return fmt.Sprintf("the group %s has lost its name and avatar, and is not in the directory", oneLine(string(r.Conversation)))
+	case r.Group != nil:
+		return fmt.Sprintf("the report of the group %s was dismissed", oneLine(string(r.Conversation)))
 	case v == moderation.Remove:
 		return fmt.Sprintf("the message of %s was recalled", who)
 	default:

@@ -24,7 +24,7 @@ const ReportClass = peopleevent.ReportClass
 // MaxReasonBytes limits the free text of a report.
 const MaxReasonBytes = 1 << 10
 
-// Report is a request for the moderators to review a message or a user.
+// Report is a request for the moderators to review a message, a user or a group.
 type Report struct {
 	ID     string      `json:"id"`
 	By     wire.UserID `json:"by,omitempty"` // the reporting user; empty if the word filter or the app made the report
@@ -32,10 +32,12 @@ type Report struct {
 	Words  []string    `json:"words,omitempty"` // the listed words that were found
 	At     int64       `json:"at"`              // milliseconds since 1970
 
-	// In a report about a user, Conversation is empty, and only the field From of Message is set.
+	// In a report about a user, Conversation is empty, and only the field From of Message is set. In a report about a
+	// group, only that field is set too, and names the group's creator.
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      Reported            `json:"message"`
-	User         *ReportedUser       `json:"user,omitempty"` // nil: a message is reported
+	User         *ReportedUser       `json:"user,omitempty"`  // set if a user is reported
+	Group        *ReportedGroup      `json:"group,omitempty"` // set if a group is reported
 
 	Decision *Decision `json:"decision,omitempty"` // nil: pending
 }
@@ -52,10 +54,20 @@ type Reported struct {
 
 	Editor wire.UserID `json:"editor,omitempty"` // the last editor, if not the sender
 	Files  []string    `json:"files,omitempty"`  // the IDs of the files that it refers to
+
+	Name     string `json:"name,omitempty"` // the sender's, as readers saw it on the message
+	Avatar   string `json:"avatar,omitempty"`
+	Nickname string `json:"nickname,omitempty"`
+	Custom   []byte `json:"custom,omitempty"` // the app's own data
+
+	// Only the ids of the messages that it answers are kept, and not the quote. Those are other users' words, which
+	// must end with their recall or erasure.
+	ReplyTo wire.MessageID `json:"reply_to,omitempty"`
+	Thread  wire.MessageID `json:"thread,omitempty"`
 }
 
-// Verdict is the outcome of a report. For a report about a user, Keep dismisses the report, and Remove upholds the
-// report but has no other effect.
+// Verdict is the outcome of a report. For a report about a user or a group, Keep dismisses the report, and Remove
+// upholds it.
 type Verdict string
 
 // The verdicts.
@@ -104,7 +116,9 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 	}
 	full.Message.Text, full.Message.Typed, full.Message.Bytes = wire.ForPrograms(full.Message.ContentType, m.Body)
 	if m.More != nil {
-		full.Message.Editor = m.More.Editor
+		c, more := &full.Message, m.More
+		c.Editor, c.Name, c.Avatar, c.Nickname, c.Custom = more.Editor, more.Face.Name, more.Face.Avatar, more.Nickname, more.Custom
+		c.ReplyTo, c.Thread = more.ReplyTo, more.Thread
 	}
 	full.Message.Files = filesOf(m)
 	full.ID, full.At = full.deriveID(m.Edited), r.Millis()
@@ -243,7 +257,7 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 // decideBatchSize bounds the concurrent decisions of [Reports.DecideOthers].
 const decideBatchSize = 50
 
-// DecideOthers applies a report's decision to the pending reports about the same message or user. If the verdict is
+// DecideOthers applies a report's decision to the pending reports about the same message, user or group. If the verdict is
 // [Keep], it skips reports about another version of the message or profile, because the moderator has not seen that
 // version. The reports are in different shards, so this is not atomic: repeat the call after an error.
 func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Report) error {
@@ -272,8 +286,8 @@ func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Repo
 	}
 }
 
-// hasSameContent reports whether two reports show the same version of a message or profile.
+// hasSameContent reports whether two reports show the same version of a message, profile or group.
 func (r *Report) hasSameContent(other *Report) bool {
 	a, b := &r.Message, &other.Message
-	return a.Text == b.Text && bytes.Equal(a.Typed, b.Typed) && bytes.Equal(a.Bytes, b.Bytes) && reflect.DeepEqual(r.User, other.User)
+	return a.Text == b.Text && bytes.Equal(a.Typed, b.Typed) && bytes.Equal(a.Bytes, b.Bytes) && reflect.DeepEqual(r.User, other.User) && reflect.DeepEqual(r.Group, other.Group)
 }

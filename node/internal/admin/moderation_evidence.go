@@ -39,14 +39,21 @@ type EvidenceReader interface {
 // conversation.
 func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID, report *moderation.Report, withContext bool) (*adminapi.Evidence, error) {
 	out := &adminapi.Evidence{Report: report}
-	if report.User != nil {
+	if report.User != nil || report.Group != nil {
 		return out, nil
 	}
 	c := &collector{reader: reader, app: app, conversation: string(report.Conversation), merged: map[string]json.RawMessage{}}
 	out.Conversation = c.name(ctx)
-	out.Reported = c.page(ctx, []*pb.Message{copyOf(&report.Message)})
+	reported, current := copyOf(&report.Message), c.get(ctx, string(report.Message.ID))
+	if len(current) > 0 && current[0].GetFrom() == reported.GetFrom() { // a report has no quote, and an older one no ids either
+		reported.Reply, reported.Thread = cmp.Or(current[0].GetReply(), reported.GetReply()), cmp.Or(reported.GetThread(), current[0].GetThread())
+	}
+	out.Reported = c.page(ctx, []*pb.Message{reported})
+	if answered := c.get(ctx, reported.GetThread(), reported.GetReply().GetId()); len(answered) > 0 {
+		out.Answered = c.page(ctx, withoutPrivate(answered, report))
+	}
 	if withContext {
-		out.Context = c.page(ctx, c.around(ctx, report))
+		out.Context = c.page(ctx, withoutPrivate(c.around(ctx, report, current), report))
 	}
 	out.Merged, out.Files = c.merged, c.links(ctx)
 	return out, c.err
@@ -55,7 +62,15 @@ func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID,
 // copyOf converts a report's copy of the reported message to the protocol's message type.
 func copyOf(m *moderation.Reported) *pb.Message {
 	body := []byte(cmp.Or(string(m.Typed), string(m.Bytes), m.Text))
-	return protocol.Message(&state.Message{ID: m.ID, From: m.From, Timestamp: m.Timestamp, ContentType: protocol.StoredType(m.ContentType), Body: body})
+	out := protocol.Message(&state.Message{ID: m.ID, From: m.From, Timestamp: m.Timestamp, ContentType: protocol.StoredType(m.ContentType), Body: body})
+	out.Custom, out.Thread = m.Custom, string(m.Thread)
+	if m.Name != "" || m.Avatar != "" || m.Nickname != "" {
+		out.Sender = &pb.Sender{Name: m.Name, Avatar: m.Avatar, Nickname: m.Nickname}
+	}
+	if m.ReplyTo != "" {
+		out.Reply = &pb.Reply{Id: string(m.ReplyTo)}
+	}
+	return out
 }
 
 // collector reads the evidence from one conversation. After an error it reads nothing more.
@@ -105,13 +120,18 @@ func (c *collector) name(ctx context.Context) json.RawMessage {
 	return c.encode("get_conversation", &pb.Response{Result: &pb.Response_Conversation{Conversation: shown}})
 }
 
-// around returns the reported message and the messages before and after it. If the reported message is a reply, the
-// neighbouring messages come from its thread. A neighbouring message that is addressed to only some members is omitted,
-// unless the reporter sent or received it.
-func (c *collector) around(ctx context.Context, report *moderation.Report) (all []*pb.Message) {
-	id, reporter := string(report.Message.ID), string(report.By)
-	get := &pb.GetMessages{Conversation: c.conversation, Ids: []string{id}}
-	found := c.read(ctx, &pb.Request{Op: &pb.Request_GetMessages{GetMessages: get}}).GetMessages().GetMessages()
+// get returns those of the messages that still exist. It ignores empty and repeated ids.
+func (c *collector) get(ctx context.Context, ids ...string) []*pb.Message {
+	get := &pb.GetMessages{Conversation: c.conversation, Ids: slices.Compact(slices.DeleteFunc(ids, func(id string) bool { return id == "" }))}
+	if len(get.GetIds()) == 0 {
+		return nil
+	}
+	return c.read(ctx, &pb.Request{Op: &pb.Request_GetMessages{GetMessages: get}}).GetMessages().GetMessages()
+}
+
+// around returns the reported message and the messages before and after it. The argument found holds the reported
+// message if it still exists. If that is a reply in a thread, the neighbouring messages come from the thread.
+func (c *collector) around(ctx context.Context, report *moderation.Report, found []*pb.Message) (all []*pb.Message) {
 	for _, forward := range []bool{false, true} {
 		h := &pb.History{Conversation: c.conversation, OldestFirst: forward, FromMillis: report.Message.Timestamp, Limit: neighbours}
 		if len(found) > 0 {
@@ -120,7 +140,12 @@ func (c *collector) around(ctx context.Context, report *moderation.Report) (all 
 		all = append(all, c.read(ctx, &pb.Request{Op: &pb.Request_History{History: h}}).GetMessages().GetMessages()...)
 	}
 	slices.SortFunc(all, func(a, b *pb.Message) int { return cmp.Compare(a.GetSeq(), b.GetSeq()) })
-	all = slices.CompactFunc(all, func(a, b *pb.Message) bool { return a.GetSeq() == b.GetSeq() })
+	return slices.CompactFunc(all, func(a, b *pb.Message) bool { return a.GetSeq() == b.GetSeq() })
+}
+
+// withoutPrivate omits the targeted messages, except the reported one and those that the reporter sent or received.
+func withoutPrivate(all []*pb.Message, report *moderation.Report) []*pb.Message {
+	id, reporter := string(report.Message.ID), string(report.By)
 	return slices.DeleteFunc(all, func(m *pb.Message) bool {
 		forReporter := reporter != "" && (m.GetFrom() == reporter || slices.Contains(m.GetTargets(), reporter))
 		return len(m.GetTargets()) > 0 && m.GetId() != id && !forReporter

@@ -25,7 +25,7 @@ const (
 	maxNoteBytes     = 1 << 10
 )
 
-// Reports lets moderators review reported messages and users.
+// Reports lets moderators review reported messages, users and groups.
 type Reports struct {
 	reports moderation.Reports
 	shards  Proposer
@@ -100,8 +100,8 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 
 // apply records a verdict, and then takes up to two follow-up steps:
 //
-//   - If the verdict is to remove the message, apply recalls (retracts) the message.
-//   - If d.All is set, apply decides the other reports of the same message or user.
+//   - If the verdict is to remove the message, apply recalls (retracts) the message. For a group, see remove.
+//   - If d.All is set, apply decides the other reports of the same message, user or group.
 //
 // A follow-up step can fail after the verdict is recorded. To allow a retry, apply accepts the same verdict again for a
 // report that is already decided, provided that the verdict is Remove or d.All is set.
@@ -114,8 +114,8 @@ func (h *Reports) apply(ctx context.Context, app wire.AppID, id string, d admina
 	case report.Decision.Verdict != d.Verdict || d.Verdict == moderation.Keep && !d.All:
 		err = &moderation.DecidedError{Decision: *report.Decision}
 	}
-	if err == nil && d.Verdict == moderation.Remove && report.User == nil {
-		err = h.recall(ctx, app, report)
+	if err == nil && d.Verdict == moderation.Remove {
+		err = h.remove(ctx, app, report)
 	}
 	if err == nil && d.All {
 		err = h.reports.DecideOthers(ctx, app, report)
@@ -149,11 +149,26 @@ func validateDecision(d *adminapi.ReportDecision) error {
 	}
 }
 
-// recall retracts a reported message. It is not an error if the message is already gone.
-func (h *Reports) recall(ctx context.Context, app wire.AppID, report *moderation.Report) error {
-	result, err := h.shards.Change(ctx, kernel.Header{App: app}, &state.RecallMessage{
-		Conversation: report.Conversation, ID: report.Message.ID, From: report.Message.From,
-	})
+// remove carries out the verdict Remove. It recalls a reported message. A reported group leaves the directory, and
+// loses what it shows to strangers; its members and messages stay.
+func (h *Reports) remove(ctx context.Context, app wire.AppID, report *moderation.Report) error {
+	id := report.Conversation
+	switch {
+	case report.User != nil:
+		return nil
+	case report.Group == nil:
+		return h.changeIfPresent(ctx, app, &state.RecallMessage{Conversation: id, ID: report.Message.ID, From: report.Message.From})
+	case id.Community() == "":
+		if err := h.changeIfPresent(ctx, app, &state.SetPolicy{Conversation: id, Change: state.PolicyChange{Off: state.FeatureListed}}); err != nil {
+			return err
+		}
+	}
+	return h.changeIfPresent(ctx, app, &state.UpdateConversation{ID: id, SetName: true, Unset: []string{"announcement", "avatar", "description"}})
+}
+
+// changeIfPresent runs a command as the app. It is not an error if its message or conversation is already gone.
+func (h *Reports) changeIfPresent(ctx context.Context, app wire.AppID, c kernel.Command) error {
+	result, err := h.shards.Change(ctx, kernel.Header{App: app}, c)
 	if err != nil || result.Refusal == kernel.None || result.Refusal == kernel.NotFound || result.Refusal == kernel.Gone {
 		return err
 	}

@@ -277,8 +277,13 @@ describe.runIf(hasChromium)("people and groups", () => {
       "Invite",
       "Group settings",
       "My nickname",
+      "Report group",
       "Leave group",
     ]);
+    await button("Report group").click();
+    await press("Send report");
+    await dialog().getByText("The moderators have your report").waitFor();
+    await press("OK");
     await button("My nickname").click();
     await field("Your name in this group").fill("Annie");
     await press("Save");

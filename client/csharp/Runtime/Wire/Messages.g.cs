@@ -4698,9 +4698,9 @@ public sealed partial class ExportPiece : WireMessage {
 	}
 }
 
-/// <summary>Report reports a message that the user can read, or another user, to the app's moderators. Set conversation and id, or user. A user's reports of one message count once. So do their reports of one user, until a moderator has decided.</summary>
+/// <summary>Report reports a message that the user can read, a group that they can see, or another user, to the app's moderators. Set conversation and id, only conversation, or user. A user's reports of one message count once. So do their reports of one group or user, until a moderator has decided.</summary>
 public sealed partial class Report : Operation<Done> {
-	/// <summary>the id of the message's conversation</summary>
+	/// <summary>the id of the group, or of the message's conversation</summary>
 	public string Conversation { get; set; } = "";
 	/// <summary>the message's id</summary>
 	public string Id { get; set; } = "";

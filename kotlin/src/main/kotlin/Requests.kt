@@ -846,9 +846,10 @@ public object Requests {
         }
 
     /**
-     * Report reports a message that the user can read, or another user, to the app's moderators.
-     * Set conversation and id, or user. A user's reports of one message count once. So do their
-     * reports of one user, until a moderator has decided.
+     * Report reports a message that the user can read, a group that they can see, or another user,
+     * to the app's moderators. Set conversation and id, only conversation, or user. A user's
+     * reports of one message count once. So do their reports of one group or user, until a
+     * moderator has decided.
      */
     public val report: ConversationRequest<quorate.v1.Report.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.REPORT, Order.FREE, quorate.v1.Report.newBuilder()) {

@@ -65,6 +65,7 @@ type Evidence struct {
 	Report       *moderation.Report         `json:"report"`
 	Conversation json.RawMessage            `json:"conversation,omitempty"` // only its name and identifying fields; absent if it was deleted
 	Reported     json.RawMessage            `json:"reported,omitempty"`     // a page of messages with the report's copy of the message
+	Answered     json.RawMessage            `json:"answered,omitempty"`     // a page with the root of the message's thread and the message that it answers, as they are now
 	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the message as it is now and the messages around it, oldest first
 	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // the contents of each merged message (a bundle of copied messages), by its file id
 	Files        json.RawMessage            `json:"files,omitempty"`        // download links for the files in all these messages

@@ -146,7 +146,8 @@ func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	r := record.Of("report_about_you")
 	if report.By == "" || !state.IsPair(report.Conversation) { // in a direct chat, the message would identify the reporter
 		if r = r.With(messageFields...); m.From == user {
-			r = r.With("text", m.Text, "body", record.Bytes(m.Bytes), "profile", report.User)
+			r = r.With("text", wire.ReadableText(m.ContentType, []byte(m.Text)), "body", record.Bytes(m.Bytes), "custom", record.Bytes(m.Custom),
+				"sender_name", m.Name, "sender_avatar", m.Avatar, "nickname", m.Nickname, "profile", report.User, "group", report.Group)
 		}
 	}
 	if report.Decision != nil {

@@ -2,6 +2,7 @@ package operations
 
 import (
 	"context"
+	"encoding/json"
 
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/moderation"
@@ -10,16 +11,19 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// report files a moderation report about a message or a user. It needs no idempotency key, because a report's id is
-// derived from the reporter and the reported message or user.
+// report files a moderation report about a message, a user or a group. It needs no idempotency key, because a report's
+// id is derived from the reporter and what they report.
 func report(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetReport()
 	c.Text("reason", r.GetReason(), moderation.MaxReasonBytes)
 	store := reportMessage
-	switch ofMessage := r.GetConversation() != "" || r.GetId() != ""; {
-	case ofMessage == (r.GetUser() != ""):
-		c.Fail(wire.CodeInvalid, "name either a message, with conversation and id, or a user")
-	case ofMessage:
+	switch inConversation := r.GetConversation() != "" || r.GetId() != ""; {
+	case inConversation == (r.GetUser() != ""):
+		c.Fail(wire.CodeInvalid, "name a message, with conversation and id; or a group, with only conversation; or a user")
+	case inConversation && r.GetId() == "":
+		c.Conversation(r.GetConversation())
+		store = reportGroup
+	case inConversation:
 		c.Conversation(r.GetConversation())
 		c.Message(r.GetId())
 	case c.User(r.GetUser()) == c.caller.User:
@@ -48,15 +52,58 @@ func reportMessage(ctx context.Context, c *call, reports moderation.Reports) err
 	}
 	m := found[0]
 	about := &moderation.Report{By: c.caller.User, Reason: r.GetReason(), Conversation: wire.ConversationID(r.GetConversation())}
+	more := &state.MessageMore{Editor: wire.UserID(m.GetEditor()), Nickname: m.GetSender().GetNickname(), Carried: state.Carried{
+		Face: state.Face{Name: m.GetSender().GetName(), Avatar: m.GetSender().GetAvatar()}, Custom: m.GetCustom(),
+		ReplyTo: wire.MessageID(m.GetReply().GetId()), Thread: wire.MessageID(m.GetThread()),
+	}}
 	_, err = reports.Make(ctx, c.caller.App, about, &state.Message{
 		ID: wire.MessageID(m.GetId()), Seq: wire.Seq(m.GetSeq()), From: wire.UserID(m.GetFrom()), Timestamp: m.GetTimestampMillis(),
-		Body: m.GetBody(), ContentType: m.GetContentType(), Edited: m.GetEditedMillis(), More: &state.MessageMore{Editor: wire.UserID(m.GetEditor())},
+		Body: m.GetBody(), ContentType: m.GetContentType(), Edited: m.GetEditedMillis(), More: more,
 	})
 	return err
 }
 
-// reportUser reports a user. The report includes their current name and avatar, because they could change those before
-// a moderator looks.
+// groupReportLevel is the format level that added reports about groups, which an older node would take for reports
+// about messages.
+const groupReportLevel = 23
+
+func reportLevel(req *pb.Request) uint32 {
+	if r := req.GetReport(); r.GetConversation() != "" && r.GetId() == "" {
+		return groupReportLevel
+	}
+	return 0
+}
+
+// reportGroup reports a group that the caller can see: as a member, in the directory, or in an invitation.
+func reportGroup(ctx context.Context, c *call, reports moderation.Reports) error {
+	r := c.req.GetReport()
+	id := wire.ConversationID(r.GetConversation())
+	group, err := queryConversation(ctx, c, c.caller.User, id)
+	if wire.CodeOf(err) == wire.CodeNotMember {
+		if invitations, failure := c.readInvitation(ctx, []string{string(id)}); failure != nil {
+			err = failure
+		} else if len(invitations) > 0 {
+			group, err = invitations[0].GetGroup(), nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if _, ofAccount := state.ServiceOf(id); ofAccount || state.IsPair(id) || id == state.BroadcastLog || group.GetKind() == pb.Kind_KIND_SYSTEM {
+		return wire.Errorf(wire.CodeInvalid, c.Op, "conversation %s is not a group: report one of its messages, or a user", id)
+	}
+	shown := &moderation.ReportedGroup{Name: group.GetName(), Properties: map[string]json.RawMessage{}}
+	for name, value := range group.GetProperties() {
+		shown.Properties[name] = value
+	}
+	_, err = reports.ReportGroup(ctx, c.caller.App, &moderation.Report{
+		By: c.caller.User, Reason: r.GetReason(), Conversation: id, Group: shown, Message: moderation.Reported{From: wire.UserID(group.GetCreator())},
+	})
+	return err
+}
+
+// reportUser reports a user. The report includes their current name, avatar and status, because they could change those
+// before a moderator looks.
 func reportUser(ctx context.Context, c *call, reports moderation.Reports) error {
 	r := c.req.GetReport()
 	get := &pb.Request_GetPeople{GetPeople: &pb.GetPeople{Users: []string{r.GetUser()}}}
@@ -64,8 +111,9 @@ func reportUser(ctx context.Context, c *call, reports moderation.Reports) error 
 	if err != nil {
 		return err
 	}
-	profile := resp.GetPeople().GetPeople()[0].GetProfile()
-	user := moderation.ReportedUser{ID: wire.UserID(r.GetUser()), Name: profile.GetName(), Avatar: profile.GetAvatar()}
+	person := resp.GetPeople().GetPeople()[0]
+	profile := person.GetProfile()
+	user := moderation.ReportedUser{ID: wire.UserID(r.GetUser()), Name: profile.GetName(), Avatar: profile.GetAvatar(), Status: person.GetPresence().GetStatus()}
 	_, err = reports.ReportUser(ctx, c.caller.App, c.caller.User, user, r.GetReason())
 	return err
 }

@@ -108,7 +108,7 @@ var table = []*Operation{
 	{Name: "list_bans", Response: "bans", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listBans},
 	{Name: "kick_user", Level: 8, Callers: AppOnly, Rate: Writes, Command: kickUser},
 	{Name: "export_user", Response: "user_export", Level: 22, Callers: AppOnly, Rate: Searches, Effect: audit.Exports, Handle: inSteps(exportUser)},
-	{Name: "report", Level: 18, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: Unordered, Handle: inSteps(report)},
+	{Name: "report", Level: 18, FieldLevel: reportLevel, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Order: Unordered, Handle: inSteps(report)},
 
 	// Messages.
 	{

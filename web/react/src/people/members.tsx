@@ -38,7 +38,7 @@ export function Members({
 }: MembersProps): ReactNode {
   // A topic has the members of its community.
   const conversation = communityOf(opened) ?? opened;
-  const { strings, GroupSettings, InviteDialog } = useConfig();
+  const { strings, GroupSettings, InviteDialog, ReportDialog } = useConfig();
   const rights = useRights(conversation);
   const actions = useGroupActions(conversation);
   const [dialog, open] = useState<
@@ -48,6 +48,7 @@ export function Members({
     | "settings"
     | "nickname"
     | "bans"
+    | "report"
     | "leave"
     | "dissolve"
   >();
@@ -60,6 +61,11 @@ export function Members({
   const exit = dialog === "leave" ? strings.leave : dissolve;
   const joinable =
     policy?.join === Join.ANYONE || policy?.join === Join.APPROVAL;
+  const reportable =
+    group &&
+    info.kind !== Kind.SYSTEM &&
+    !conversation.includes("~") &&
+    !rights.may("destroy");
   const stays = rights.denial("leave")?.reason === "ownerStays";
   return (
     <div className="qr-column qr-members">
@@ -123,6 +129,11 @@ export function Members({
       {!room && <MemberList conversation={conversation} />}
       <div className="qr-group-exits">
         {stays && <small>{strings.deniedOwnerStays}</small>}
+        {reportable && (
+          <Button onClick={() => open("report")}>
+            {strings.reportGroupTitle}
+          </Button>
+        )}
         {rights.may("leave") && (
           <Button className="qr-danger" onClick={() => open("leave")}>
             {strings.leave}
@@ -148,6 +159,9 @@ export function Members({
       )}
       {dialog === "bans" && (
         <BansDialog conversation={conversation} onClose={onClose} />
+      )}
+      {dialog === "report" && (
+        <ReportDialog target={{ conversation, id: "" }} onClose={onClose} />
       )}
       {dialog === "nickname" && (
         <FormDialog

@@ -13,7 +13,11 @@ export function ReportDialog({
   const report = useReport();
   const [sent, setSent] = useState(false);
   const label =
-    "user" in target ? strings.reportUserTitle : strings.reportMessageTitle;
+    "user" in target
+      ? strings.reportUserTitle
+      : target.id
+        ? strings.reportMessageTitle
+        : strings.reportGroupTitle;
   if (sent)
     return (
       <Dialog label={label} onClose={onClose}>

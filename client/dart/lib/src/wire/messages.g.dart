@@ -23478,9 +23478,9 @@ final class ExportPiece extends WireMessage {
   });
 }
 
-/// Report reports a message that the user can read, or another user, to the app's moderators. Set
-/// conversation and id, or user. A user's reports of one message count once. So do their reports of
-/// one user, until a moderator has decided.
+/// Report reports a message that the user can read, a group that they can see, or another user, to
+/// the app's moderators. Set conversation and id, only conversation, or user. A user's reports of
+/// one message count once. So do their reports of one group or user, until a moderator has decided.
 final class Report extends ConversationOperation<Done> {
   const Report({
     this.conversation = '',
@@ -23516,7 +23516,7 @@ final class Report extends ConversationOperation<Done> {
     );
   }
 
-  /// The id of the message's conversation.
+  /// The id of the group, or of the message's conversation.
   final String conversation;
 
   /// The message's id.

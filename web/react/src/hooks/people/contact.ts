@@ -62,11 +62,11 @@ export function useContactActions(user: string): ContactActions {
   };
 }
 
-/** A message or a user to report. */
+/** A message or a user to report. With an empty `id`, the group itself is reported. */
 export type ReportTarget =
   { conversation: string; id: string } | { user: string };
 
-/** Returns a function that reports a message or a user to the app's moderators. */
+/** Returns a function that reports a message, a group or a user to the app's moderators. */
 export function useReport(): (
   target: ReportTarget,
   reason: string,
