@@ -281,6 +281,63 @@ describe.skipIf(!hasChromium)("moderation in the console, in Chromium", () => {
     await tab.sees("Nobody is banned");
   });
 
+  test("a reported reply shows what it answers", async () => {
+    const reply_to = await say("bob", "My cat died today");
+    const reply = { conversation, text: "Deserved.", reply_to, quote: "cat" };
+    await report((await call("send_message", reply, "hal")).id, "Cruel");
+    await tab.go("reports");
+    await tab.sees(
+      /In reply to.*bob.*My cat died today.*Quote cat.*Deserved/,
+      tab.row("Cruel"),
+    );
+    await inspect("reply");
+    await tab.act("Remove");
+    await tab.sees("No reports.");
+  });
+
+  test("upholding a report resets a user's name, and a group's", async () => {
+    await call("report", { user: "sam", reason: "Impostor again" }, "cal");
+    const den = { id: "den", name: "Rude den", members: ["ann"] };
+    await call("create_conversation", den, "sam");
+    await call("report", { conversation: "den", reason: "Its name" }, "ann");
+    await tab.go("users");
+    await tab.go("reports");
+    await tab.sees(/Group den, created by sam.*Rude den/, tab.row("Its name"));
+    await tab.press("Uphold", tab.row("Impostor again"));
+    await inspect("uphold");
+    await tab.confirm();
+    await tab.sees("Reports: 1.");
+    await tab.act("Uphold");
+    await tab.sees("No reports.");
+    const read = async (operation: string, request: Fields) =>
+      JSON.stringify(await call(operation, request, "ann"));
+    expect(await read("get_conversation", { conversation: "den" })).not.toMatch(
+      "Rude",
+    );
+    expect(await read("get_people", { users: ["sam"] })).not.toMatch("Admin");
+    await expect
+      .poll(() => read("history", { conversation }))
+      .not.toMatch(/"sender":{"name":"[^"]*Admin/);
+  });
+
+  test("one decision removes a spammer's messages, and closes their reports", async () => {
+    for (let i = 0; i < 20; i++) {
+      const id = await say("gus", `Offer ${i}`);
+      if (i < 18) await report(id, `Spam ${i}.`);
+    }
+    await tab.go("users");
+    await tab.go("reports");
+    await tab.press("Remove and ban", tab.row("Spam 0."));
+    await tab.confirm({ "Remove their messages": "24" });
+    await tab.sees(/Cleaned up\..*removed: 19\..*closed: 17\./, tab.dialog);
+    await inspect("cleanup");
+    await tab.press("Close", tab.dialog);
+    await tab.sees("No reports.");
+    expect(JSON.stringify(await call("history", { conversation }))).not.toMatch(
+      "Offer",
+    );
+  });
+
   test("an announcement is sent once, even if its response is lost", async () => {
     const previews = async (user: string) =>
       JSON.stringify(await call("list_chats", {}, user));

@@ -1,9 +1,11 @@
+import type { ReactElement } from "react";
 import { url, type Api } from "../api.js";
 import { count, time } from "../format.js";
 import { useQuery } from "../query.js";
 import { Action } from "../ui/action.js";
 import { Field, type Values } from "../ui/form.js";
 import { Badge } from "../ui/notice.js";
+import { CleanupField, CleanupProgress, type Cleanup } from "./cleanup.js";
 
 /** A user, with their ban from the app. */
 export interface User {
@@ -15,14 +17,23 @@ export interface User {
   since?: number;
   until?: number;
   by?: string;
+  cleanup?: Cleanup;
 }
 
-/** Bans a user with the values of {@link BanFields}. */
-export const ban = (api: Api, user: string, values: Values): Promise<void> =>
-  api.call("PUT", url`/v1/users/${user}/ban`, {
+/** Bans a user with the values of {@link BanFields}. It returns the progress of a clean-up, if one was chosen. */
+export async function ban(
+  api: Api,
+  user: string,
+  values: Values,
+): Promise<ReactElement | void> {
+  const removeMillis = Number(values("removeHours")) * 3_600_000;
+  await api.call("PUT", url`/v1/users/${user}/ban`, {
     reason: values("reason"),
     seconds: Number(values("hours")) * 3600,
+    remove_millis: removeMillis || undefined,
   });
+  if (removeMillis) return <CleanupProgress user={user} />;
+}
 
 /** A user's record, and the terms of their ban. */
 export function BanFields({ user, present }: { user: string; present?: User }) {
@@ -63,6 +74,7 @@ export function BanFields({ user, present }: { user: string; present?: User }) {
           ["0", "Until it is lifted"],
         ]}
       />
+      <CleanupField />
     </>
   );
 }
@@ -115,6 +127,7 @@ export function Access({ user }: { user: User }) {
           by {user.by}, {time(user.since)}
         </small>
       )}
+      {user.cleanup && <CleanupProgress user={user.id} known={user.cleanup} />}
     </>
   ) : (
     <Badge tone="good">allowed</Badge>

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState, type ReactNode } from "react";
 import { url, type Api } from "../api.js";
 import { time } from "../format.js";
 import { useQuery } from "../query.js";
@@ -6,6 +6,7 @@ import { link } from "../route.js";
 import { useIdentity } from "../session.js";
 import { ConversationName, UserLink, type Named } from "../support/links.js";
 import { Action } from "../ui/action.js";
+import { JsonDetails } from "../ui/card.js";
 import { Field, type Values } from "../ui/form.js";
 import { Badge, Loaded } from "../ui/notice.js";
 import { ban, BanFields, type User } from "./ban.js";
@@ -18,8 +19,9 @@ import {
   type Attached,
   type Page,
 } from "./content.js";
+import { reset, ResetFields } from "./reset.js";
 
-/** One report of a message or a user. */
+/** One report of a message, a user or a group. */
 export interface Report {
   id: string;
   by?: string;
@@ -36,7 +38,9 @@ export interface Report {
     files?: string[];
   };
   /** Set if a user is reported, and not a message. */
-  user?: { id: string; name?: string; avatar?: string };
+  user?: { id: string; name?: string; avatar?: string; status?: string };
+  /** Set if a group is reported. `message.from` is then its creator. */
+  group?: { name?: string; properties?: Record<string, unknown> };
   decision?: { verdict: Verdict; by: string; at: number; note?: string };
 }
 type Verdict = "keep" | "remove";
@@ -44,12 +48,13 @@ type Verdict = "keep" | "remove";
 interface Evidence extends Attached {
   conversation?: Named;
   reported: Page;
+  answered?: Page;
   context?: Page;
 }
 
 const shownReporters = 5;
 
-/** A reported message or user, with its reports and the decision. */
+/** A reported message, user or group, with its reports and the decision. */
 export function Case({ reports }: { reports: [Report, ...Report[]] }) {
   const [report] = reports;
   const more = reports.slice(shownReporters);
@@ -58,6 +63,8 @@ export function Case({ reports }: { reports: [Report, ...Report[]] }) {
       <div>
         {report.user ? (
           <ReportedUser user={report.user} />
+        ) : report.group ? (
+          <ReportedGroup report={report} />
         ) : (
           <ReportedMessage report={report} />
         )}
@@ -86,9 +93,46 @@ function ReportedUser({ user }: { user: NonNullable<Report["user"]> }) {
         <p className="message" dir="auto">
           {user.name ?? <span className="muted">No name</span>}
         </p>
+        {user.status && (
+          <p className="message" dir="auto">
+            <Badge>Status</Badge> {user.status}
+          </p>
+        )}
         {user.avatar && (
           <Attachment kind="image" media={{ url: user.avatar }} />
         )}
+      </div>
+    </>
+  );
+}
+
+function ReportedGroup({ report }: { report: Report }) {
+  const { name, properties } = report.group!;
+  const { avatar, announcement, description } = properties ?? {};
+  const creator = report.message.from;
+  return (
+    <>
+      <small>
+        Group <bdi className="id">{report.conversation}</bdi>
+        {creator && (
+          <>
+            , created by <UserLink id={creator} />
+          </>
+        )}
+      </small>
+      <div className="content">
+        {[name, description, announcement].map(
+          (text, i) =>
+            typeof text === "string" && (
+              <p key={i} className="message" dir="auto">
+                {text}
+              </p>
+            ),
+        )}
+        {typeof avatar === "string" && (
+          <Attachment kind="image" media={{ url: avatar }} />
+        )}
+        {properties && <JsonDetails summary="Properties" value={properties} />}
       </div>
     </>
   );
@@ -106,11 +150,16 @@ function ReportedMessage({ report }: { report: Report }) {
     message.from && url`/v1/users/${message.from}`,
     { unchanging: true },
   ).data;
+  const copy = query.data?.reported.messages![0];
   const name = <ConversationName id={id} of={query.data?.conversation} />;
   return (
     <>
       <small>
-        <Sender id={message.from} name={sender?.name} /> in{" "}
+        <Sender
+          id={message.from}
+          {...(copy?.sender ?? { name: sender?.name })}
+        />{" "}
+        in{" "}
         {moderator ? name : <a href={link("conversations", { id })}>{name}</a>}{" "}
         · {time(message.timestamp)}
         {message.editor && (
@@ -122,10 +171,10 @@ function ReportedMessage({ report }: { report: Report }) {
       </small>
       <Loaded query={query}>
         {(evidence) => (
-          <Content
-            message={evidence.reported.messages![0]!}
-            attached={evidence}
-          />
+          <>
+            {(copy!.reply ?? copy!.thread) && <Answered evidence={evidence} />}
+            <Content message={copy!} attached={evidence} />
+          </>
         )}
       </Loaded>
       <details onToggle={(event) => setInContext(event.currentTarget.open)}>
@@ -133,6 +182,20 @@ function ReportedMessage({ report }: { report: Report }) {
         {inContext && <Context report={report} />}
       </details>
     </>
+  );
+}
+
+function Answered({ evidence }: { evidence: Evidence }) {
+  const { messages } = evidence.answered ?? {};
+  return (
+    <div>
+      <small>In reply to</small>
+      {messages ? (
+        <Transcript messages={messages} attached={evidence} />
+      ) : (
+        <p className="muted">A message that was deleted, or is private.</p>
+      )}
+    </div>
   );
 }
 
@@ -173,10 +236,13 @@ function Reporters({ reports }: { reports: Report[] }) {
   ));
 }
 
-function wordsFor({ user }: Report, verdict: Verdict) {
-  if (user) {
+function wordsFor({ user, group, conversation }: Report, verdict: Verdict) {
+  if (user ?? group) {
     const label = verdict === "remove" ? "Uphold" : "Dismiss";
-    return { label, title: `${label} the reports of ${user.id}` };
+    return {
+      label,
+      title: `${label} the reports of ${user?.id ?? conversation}`,
+    };
   }
   return verdict === "remove"
     ? { label: "Remove", title: "Remove the message for everyone" }
@@ -184,7 +250,7 @@ function wordsFor({ user }: Report, verdict: Verdict) {
 }
 
 function Decision({ report }: { report: Report }) {
-  const { decision, message, user } = report;
+  const { decision, message, user, group } = report;
   const by = useIdentity().name;
   if (decision)
     return (
@@ -198,13 +264,25 @@ function Decision({ report }: { report: Report }) {
         </p>
       </div>
     );
-  const decide = (verdict: Verdict) => (api: Api, values: Values) =>
-    api.call("POST", url`/v1/app/reports/${report.id}`, {
+  const decide = (verdict: Verdict) => async (api: Api, values: Values) => {
+    await api.call("POST", url`/v1/app/reports/${report.id}`, {
       verdict,
       by,
       note: values("note") || values("reason"),
       all: true,
     });
+    if (user) await reset(api, user.id, values);
+  };
+  const upholding = user ? (
+    <ResetFields reported={user} />
+  ) : (
+    group && (
+      <p>
+        The group loses its name, avatar, description and announcement, and
+        leaves the directory. Its members and messages stay.
+      </p>
+    )
+  );
   // After another member's edit, the words are not the sender's.
   const author = message.editor ?? message.from;
   return (
@@ -221,6 +299,7 @@ function Decision({ report }: { report: Report }) {
               {message.text}
             </p>
           )}
+          {verdict === "remove" && upholding}
           <p>
             This closes all {user ? "reports of this profile" : "its reports"},
             and bans nobody.
@@ -237,7 +316,9 @@ function Decision({ report }: { report: Report }) {
           user={author}
           words={wordsFor(report, "remove")}
           uphold={decide("remove")}
-        />
+        >
+          {upholding}
+        </UpholdAndBan>
       )}
     </div>
   );
@@ -248,10 +329,12 @@ function UpholdAndBan({
   user,
   words,
   uphold,
+  children,
 }: {
   user: string;
   words: { label: string; title: string };
   uphold: (api: Api, values: Values) => Promise<void>;
+  children: ReactNode;
 }) {
   const { data } = useQuery<User>(url`/v1/users/${user}`);
   if (data?.banned) return <Badge tone="bad">already banned</Badge>;
@@ -262,9 +345,10 @@ function UpholdAndBan({
       kind="danger"
       run={async (api, values) => {
         await uphold(api, values); // it fails if a colleague has kept the message
-        await ban(api, user, values);
+        return ban(api, user, values);
       }}
     >
+      {children}
       <BanFields user={user} />
     </Action>
   );

@@ -29,7 +29,10 @@ interface Element extends Partial<Record<MediaKind, Media>> {
 export interface Message {
   id: string;
   from?: string;
-  sender?: { name?: string };
+  sender?: { name?: string; nickname?: string };
+  reply?: { id: string; quote?: string };
+  thread?: string;
+  custom?: string;
   account?: string;
   text?: string;
   body?: string;
@@ -68,6 +71,11 @@ export const renewLinksMillis = 270_000;
 export const fileIds = ({ elements = [] }: Message): string[] =>
   elements.flatMap((e) => mediaKinds.flatMap((kind) => e[kind]?.file_id ?? []));
 
+const decode = (base64: string): string =>
+  new TextDecoder().decode(
+    Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)),
+  );
+
 /** A message's text and attachments. */
 export function Content({
   message,
@@ -77,19 +85,25 @@ export function Content({
   attached?: Attached;
 }) {
   if (message.recalled) return <Badge>recalled</Badge>;
-  const { text, body, elements: all = [] } = message;
+  const { text, body, reply, custom, elements: all = [] } = message;
   // Texts come first, or a caption would stand between an album's photos.
   const texts = all.filter((e) => "text" in e);
   if (text && texts.length === 0) texts.push({ text });
   const elements = [...texts, ...all.filter((e) => !("text" in e))];
   return (
     <div className="content">
+      {reply?.quote && (
+        <p className="message muted" dir="auto">
+          <Badge>Quote</Badge> {reply.quote}
+        </p>
+      )}
       {elements.map((element, i) => (
         <Part key={i} element={element} attached={attached} />
       ))}
       {elements.length === 0 && (
         <JsonDetails summary="Data, in base64" value={body ?? ""} />
       )}
+      {custom && <JsonDetails summary="Custom data" value={decode(custom)} />}
     </div>
   );
 }
@@ -176,15 +190,20 @@ export function Attachment({
 }
 
 /** Who has sent a message. */
-export function Sender({ id, name }: { id?: string; name?: string }) {
+export function Sender({
+  id,
+  name,
+  nickname,
+}: { id?: string } & Message["sender"]) {
   if (!id) return "The app";
+  const names = [name, nickname].filter(Boolean).join(", ");
   return (
     <>
       <UserLink id={id} />
-      {name && (
+      {names && (
         <>
           {" "}
-          (<bdi>{name}</bdi>)
+          (<bdi>{names}</bdi>)
         </>
       )}
     </>
@@ -208,8 +227,8 @@ export function Transcript({
         return (
           <li key={i} aria-current={marked || undefined}>
             <small>
-              <Sender id={m.from} name={m.sender?.name} /> ·{" "}
-              {time(m.timestamp_millis)}
+              <Sender id={m.from} {...m.sender} /> · {time(m.timestamp_millis)}
+              {m.reply && " · a reply"}
               {m.edited_millis && !m.recalled && " · edited"}
               {marked && " · the reported message, as it is now"}
             </small>

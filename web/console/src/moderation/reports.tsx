@@ -12,7 +12,7 @@ const casesPerPage = 10;
 /** More are read than shown, to find the other reports of the same messages. */
 const reportsPerRead = 200;
 
-/** The queue of reported messages and users, and past decisions. */
+/** The queue of reported messages, users and groups, and past decisions. */
 export function Reports() {
   const decided = !!useRoute().params.decided;
   return (
@@ -32,9 +32,9 @@ export function Reports() {
 function casesOf(reports: Report[]): [Report, ...Report[]][] {
   const cases = new Map<string, [Report, ...Report[]]>();
   for (const report of reports) {
-    const { conversation, message, user, decision } = report;
+    const { conversation, message, user, group, decision } = report;
     const key = JSON.stringify([
-      [conversation, message, user],
+      [conversation, message, user, group],
       [decision?.verdict, decision?.by, decision?.note],
     ]);
     const known = cases.get(key);

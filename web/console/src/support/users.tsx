@@ -2,6 +2,7 @@ import { url } from "../api.js";
 import { enumWord, jsonText, time } from "../format.js";
 import { Access, BanActions, type User } from "../moderation/ban.js";
 import { ReportList } from "../moderation/reports.js";
+import { ResetAction } from "../moderation/reset.js";
 import { UserList, UserSearch } from "../moderation/user-list.js";
 import { useQuery } from "../query.js";
 import { useRoute } from "../route.js";
@@ -99,6 +100,7 @@ function Profile({ user }: { user: string }) {
       actions={
         <>
           {query.data && <BanActions user={query.data} />}
+          <ResetAction user={user} />
           {!moderator && (
             <>
               <Action
