@@ -56,6 +56,7 @@ var layers = map[string]int{
 	"internal/backoff":                        1,
 	"internal/bom":                            0,
 	"internal/clientgen":                      3,
+	"internal/emoji":                          0,
 	"internal/eventsink":                      6,
 	"internal/exectest":                       0,
 	"internal/failfast":                       3,

@@ -198,7 +198,7 @@ func TestOfficialAccount(t *testing.T) {
 
 		s.checkAccountAccess(id)
 		s.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "ann"}, nil)
-		s.says("[on its way delivered] 0", app.texts(id), sure(app.Conversation(id).Get(s.ctx, 0)).MemberCount)
+		s.refused(errOf(app.Conversation(id).Get(s.ctx, 0)), wire.CodeGone)
 		_, refused, err := shop.AnnounceTo(s.ctx, client.Text("too late"), "ann", "ben")
 		s.skipped("ann", wire.CodeForbidden)(refused, err)
 	})

@@ -46,6 +46,7 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/reclaim"
 	"github.com/quorate/quorate/node/internal/shards/recovery"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/node/internal/shards/scrub"
 	"github.com/quorate/quorate/node/internal/shards/storecheck"
 	"github.com/quorate/quorate/node/lean/leanmessage"
@@ -145,6 +146,8 @@ type Node struct {
 	eraser       *erasure.Eraser
 	sweeper      *erasure.Sweeper
 	purger       *erasure.Purger
+
+	accountChanges retention.AccountChanges
 
 	planner     *rebalance.Planner
 	sealer      *rebalance.Sealer // ends the parent shards of a split or merge

@@ -75,11 +75,14 @@ func (n *Node) newDataJobs() {
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
 }
 
-// runRetention starts the jobs that delete expired data: idle conversations, messages past their retention period, and
-// the data that is kept for undoing imports.
+// runRetention starts the jobs that delete expired data: idle conversations, messages past their retention period, the
+// private chats of destroyed official accounts, and the data that is kept for undoing imports.
 func (n *Node) runRetention() {
 	jobs := retention.New(n.table, n.shards, n.shardClient, n.clock.Trusted, n.env.Logger)
 	n.parts.run("idle conversations", jobs.RunIdleExpiry)
 	n.parts.run("retention", jobs.RunMessageRetention)
+	chats := jobs.PrivateChats(&n.accountChanges, n.shardClient.Queries())
+	n.parts.run("scans of private chats", chats.RunScans)
+	n.parts.run("changes of official accounts", chats.RunChanges)
 	n.parts.run("undo data of imports", func(ctx context.Context) error { return jobs.RunUndoExpiry(ctx, n.shardClient.Objects(), n.files) })
 }

@@ -6,8 +6,22 @@ import (
 	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
 )
+
+// shardObserver passes the replicas' changes to push notifications, and to the job for private chats.
+type shardObserver struct {
+	replicas.Observer
+
+	accounts *retention.AccountChanges
+}
+
+func (o shardObserver) Applied(a state.Applied, leads bool) {
+	o.accounts.Applied(a.Services, leads)
+	o.Observer.Applied(a, leads)
+}
 
 // openShards opens the shard replicas that the cluster's metadata assigns to this node.
 func (n *Node) openShards(ctx context.Context) error {
@@ -16,7 +30,7 @@ func (n *Node) openShards(ctx context.Context) error {
 	n.shards = replicas.NewSet(n.stores, replicas.Options{
 		Self:    raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
 		Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,
-		NewDelivery: n.delivery.NewShard, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
+		NewDelivery: n.delivery.NewShard, Observer: shardObserver{n.pushes, &n.accountChanges}, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
 		Trusted:     n.clock.Trusted,
 		TimersFired: func(due []kernel.Timer) { n.scheduled.TimersFired(due) },
 		Tuning:      n.env.Replicas, Processors: n.env.Processors, Memory: n.env.Memory, DecodedRows: n.env.DecodedRows,

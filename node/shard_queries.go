@@ -25,6 +25,7 @@ import (
 	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/internal/sessions/userban"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
@@ -68,6 +69,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(screening.Query, searches, fromStateWithContext(screening.Answer)),
+		query.Handle(retention.AccountsQuery, appScans, fromState(n.accountChanges.Answer)),
 		query.Handle(audit.PageQuery, operators, fromState(audit.AnswerPage)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),

@@ -27,6 +27,7 @@ import (
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/internal/sessions/userban"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -56,6 +57,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
 		goldenQuery(t, screening.Query),
+		goldenQuery(t, retention.AccountsQuery),
 		goldenQuery(t, audit.PageQuery),
 		goldenQuery(t, chat.GeneralQuery),
 		goldenQuery(t, chat.ListQuery),
@@ -70,7 +72,7 @@ func TestQueryFormats(t *testing.T) {
 		t.Errorf("the table has the kinds %v, and this test has %v", table.Names(), checked)
 	}
 	for number := range byte(255) {
-		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats) {
+		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats || number == query.Accounts) {
 			t.Errorf("query %d is forbidden to edges: %v", number, got)
 		}
 	}

@@ -5,3 +5,6 @@ package tagged
 // Declare each tag in this file, counting from 1, with a comment that names its field and its format level.
 // Formats up to level 22 have no tagged fields.
 type Tag uint64
+
+// EntryOfficial marks a log entry of an official account or of the announcements, between nodes. Format level 23.
+const EntryOfficial Tag = 1

@@ -22,7 +22,7 @@ const MaxListed = 1000
 
 // Listed is a query for a page of a conversation's blocked or muted users. If the field Of names users, the query
 // instead checks which of those users are on the list. If the conversation stores its members, a user who sends this
-// query must be a member.
+// query must be a member. A subscriber of a service finds only themselves.
 type Listed struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	List         List                `json:"list"`
@@ -49,6 +49,12 @@ func (q *Listed) answer(e executor, a *Answer) error {
 		return &kernel.RefusedError{Refusal: kernel.NotMember}
 	}
 	a.Listed = &UserPage{}
+	if access.ConcealsOthers(e.user) {
+		if len(q.Of) == 0 && q.Skip == 0 || slices.Contains(q.Of, e.user) {
+			a.Listed.Users, err = (&Listed{Conversation: q.Conversation, List: q.List, Of: []wire.UserID{e.user}}).among(e)
+		}
+		return err
+	}
 	if len(q.Of) > 0 {
 		a.Listed.Users, err = q.among(e)
 		return err

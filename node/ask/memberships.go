@@ -67,8 +67,15 @@ func (q *Members) answer(e executor, a *Answer) error {
 		return err
 	}
 	page := &MemberPage{MemberPage: state.MemberPage{Preset: c.Policy.Preset}, Count: c.MemberCount, Exposure: c.Policy.Exposure()}
-	if q.Limit > 0 {
-		page.MemberPage, err = e.st.Members(e.app, q.Conversation, q.After, min(q.Limit, wire.MaxPageEntries))
+	switch limit := min(q.Limit, wire.MaxPageEntries); {
+	case limit <= 0:
+	case e.user != "" && c.Policy.Preset == state.PresetSystem: // a subscriber finds only themselves, and anyone else nobody
+		reader := state.Reader{App: e.app, Conversation: q.Conversation, User: e.user}
+		if page.Members, page.More, err = e.st.Groups.MembersOfRank(reader, state.RoleNone, state.Paging{After: q.After, Limit: limit}); refusal(err) != kernel.None {
+			err = nil
+		}
+	default:
+		page.MemberPage, err = e.st.Members(e.app, q.Conversation, q.After, limit)
 	}
 	a.Members = page
 	return err

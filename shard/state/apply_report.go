@@ -112,6 +112,7 @@ type Applied struct {
 	Stamp    int64
 	Appended []Appended
 	Changed  []LogKey // conversations with changes other than new messages and cursors; may have duplicates
+	Services []LogKey // services that are destroyed or have another retention, and new service threads
 	Cursors  []CursorMoved
 	Tallies  []Tally      // new read counts of messages
 	Revoked  []Revocation // users who may no longer read a topic

@@ -210,7 +210,7 @@ func (cp *ChatPreview) Add(m *Message, user wire.UserID) {
 		cp.Mentions = append(cp.Mentions, mention)
 	}
 	if !m.Is(TraitUnlisted) {
-		cp.Last, cp.Active, cp.Absent = m, max(cp.Active, m.Arrived()), false
+		cp.Last, cp.Active, cp.Absent = m.For(user, cp.Preset), max(cp.Active, m.Arrived()), false
 	}
 }
 
@@ -266,7 +266,7 @@ func (cp *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 		cp.Peer = other.User
 	}
 	hidden := loadHidden(v, c.scope, m, c.head.floorSeq)
-	cp.Last = lastChatMessage(v, c, m, m.visibleAfter(policy), chatMessageSearch{limit: lastMessageScanLimit, skipDeleted: true, hidden: hidden}).Preview()
+	cp.Last = lastChatMessage(v, c, m, m.visibleAfter(policy), chatMessageSearch{limit: lastMessageScanLimit, skipDeleted: true, hidden: hidden}).Preview().For(m.User, policy.Preset)
 	if cp.Unread > 0 {
 		cp.Mentions = unreadMentions(v, c, m.User, max(cp.Read, c.head.floorSeq), hidden)
 	}

@@ -454,7 +454,7 @@ func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset
 	if e.Stamp == 0 {
 		e.Stamp = c.info.Updated
 	}
-	e.Actor = actor
+	e.Actor, e.official = actor, c.guardsReaders(t)
 	c.touch(t)
 	t.appendEntry(c.scope, c.log(), e)
 	c.clearPendingRewrite(t, e.Target)

@@ -9,7 +9,8 @@ import (
 )
 
 // CreateConversation creates a conversation from a [Preset]. If the creator is a user and the conversation stores
-// members, the creator becomes its owner. Ids are never reused, even after a deletion.
+// members, the creator becomes its owner. Ids are never reused, even after a deletion, except those of service
+// threads.
 //
 // The field Unique requests the one conversation that has exactly these members. The caller gets candidate ids from
 // [ResolveUnique]. If the id belongs to a conversation with exactly these members, the command returns that
@@ -91,7 +92,8 @@ func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	users = distinct(users)
 	s := conversationScope(h.App, c.ID)
-	if old := t.conversation(s); old != nil {
+	old := t.conversation(s)
+	if old != nil && !c.mayReopen(t, old) {
 		return c.existing(t, old, users)
 	}
 	if r := c.check(h, &policy, users); r.Refusal != kernel.None {
@@ -107,7 +109,13 @@ func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	return c.create(t, conv, users)
+	if old == nil {
+		t.addConversation(conv)
+		return c.create(t, conv, users)
+	}
+	old.head.clearTombstone()
+	old.info = conv.info
+	return c.create(t, old, users)
 }
 
 // policy returns the new conversation's policy, without the limits that applyLimits sets.
@@ -197,7 +205,7 @@ func (c *CreateConversation) applyLimits(policy *Policy) kernel.Result {
 
 // create writes the new conversation.
 func (c *CreateConversation) create(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
-	t.addConversation(conv)
+	conv.reportIf(t, PresetThread)
 	if ttl := conv.info.Policy.TTLMillis; ttl != 0 {
 		conv.info.Expires = t.Stamp + ttl
 		t.SetTimer(conv.info.Expires, timerExpire, conv.scope.Key(nil, tableHead))

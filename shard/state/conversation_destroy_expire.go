@@ -75,6 +75,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 		return 0, kernel.Backlogged
 	}
 	offset := c.markGone(t, expired)
+	c.reportService(t)
 	c.removeMemberBatch(t, users)
 	return offset, kernel.None
 }

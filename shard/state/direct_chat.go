@@ -144,8 +144,7 @@ func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 		conv = &conversation{scope: t.Scope}
 		t.addConversation(conv)
 	}
-	h := &conv.head
-	h.flags, h.gone, h.floorCount, h.bans, h.mutes, h.managers = 0, 0, h.count, 0, 0, 0
+	conv.head.clearTombstone()
 	conv.info = Info{Policy: TemplatePair.policy(), Created: t.Stamp, Updated: t.Stamp}
 	if c.RecallMillis != nil {
 		conv.info.Policy.Charter.RecallMillis = *c.RecallMillis

@@ -125,6 +125,9 @@ func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
 // related rows from r, which must not be in the middle of a scan. If a row does not decode, Export records the error in
 // r.
 func (e *Erasure) Export(r kernel.Reader, key, value []byte) record.Record {
+	if message := e.exportFromService(r, key, value); message != nil {
+		return message
+	}
 	rule := &rowKindOf(kernel.KeyTable(key)).export
 	if rule.record == nil || !rule.indirect && !e.Concerns(key, value) {
 		return nil

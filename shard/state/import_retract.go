@@ -88,6 +88,7 @@ func (c *conversation) purge(t *txn) kernel.Refusal {
 		return kernel.Backlogged
 	}
 	t.Delete(undoKey(c.scope, UndoDeletion))
+	c.reportService(t)
 	c.removeMemberBatch(t, users)
 	return kernel.None
 }

@@ -65,6 +65,9 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	if r := checkUsers(conv.conversation, conv.t.Stamp, users); r.Refusal != kernel.None {
 		return r
 	}
+	if r := conv.refuseNamingSubscribers(conv.t); r.Refusal != kernel.None {
+		return r
+	}
 	switch r := checkInviter(conv.t, conv.conversation); {
 	case r.Refusal != kernel.None:
 		return r

@@ -119,6 +119,10 @@ type Entry struct {
 	// and Face is the user's new name and avatar. Neither is stored.
 	List *ListChange `json:",omitempty"`
 	Face *Face       `json:",omitempty"`
+
+	// official is set on the live entries of an official conversation (see service_privacy.go), because the nodes that
+	// push them to sessions do not know the conversation's preset. It is not stored.
+	official bool
 }
 
 const entryRowVersion = 1

@@ -3,6 +3,7 @@ package state
 import (
 	"fmt"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -16,7 +17,12 @@ import (
 //	| offset | length, entry's row | 0 |
 //	| offset | length, entry's row | 1 | sequence number | message's row |
 //	| offset | length, entry's row | 0 | list change | name and avatar |
+//
+// The tagged field [tagged.EntryOfficial] may come first.
 func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
+	if e.official {
+		b = tagged.Append(b, tagged.EntryOfficial, true, bin.AppendBool)
+	}
 	b = bin.AppendUvarint(b, uint64(e.Offset))
 	b = bin.AppendString(b, appendEntryRow(make([]byte, 0, 64), e))
 	b = bin.AppendBool(b, e.Message != nil)
@@ -33,6 +39,7 @@ func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
 // DecodeLogEntry decodes the output of EncodeLogEntry. The result does not alias b.
 func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) {
 	in := bin.NewReader(b)
+	official := tagged.Read(in, tagged.EntryOfficial, (*bin.Reader).Bool)
 	offset, row := wire.Offset(in.Uvarint()), in.Bytes()
 	hasMessage := in.Bool()
 	if err := in.Err(); err != nil {
@@ -42,7 +49,7 @@ func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) 
 	if err != nil {
 		return nil, err
 	}
-	if hasMessage {
+	if e.official = official; hasMessage {
 		seq := wire.Seq(in.Uvarint())
 		if err := in.Err(); err != nil {
 			return nil, fmt.Errorf("decode log entry %d: %w", offset, err)

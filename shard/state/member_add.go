@@ -92,6 +92,9 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 	if r != kernel.None {
 		return kernel.Refuse(r, refusalText)
 	}
+	if refused := c.refuseNamingSubscribers(t); !joins && refused.Refusal != kernel.None {
+		return refused
+	}
 	return refusePair(c)
 }
 

@@ -72,7 +72,7 @@ func (c *Extend) fields(f *fieldCodec) {
 func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
 	conv, m, r := findMessageToAnnotate(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal == kernel.None {
-		r = c.check(conv, m)
+		r = c.check(t, conv, m)
 	}
 	if r.Refusal != kernel.None {
 		return r
@@ -101,7 +101,10 @@ func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return r
 }
 
-func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
+func (c *Extend) check(t *txn, conv *conversation, m *Message) kernel.Result {
+	if t.Header.Actor != "" && conv.guardsReaders(t) {
+		return kernel.Refuse(kernel.Forbidden, "only the app sets extensions on a message of an official account")
+	}
 	if !m.Is(TraitExtensible) || !conv.info.Policy.Has(FeatureExtensions) {
 		return kernel.Refuse(kernel.Forbidden, "the message was not sent as extensible, or the conversation has no extensions")
 	}

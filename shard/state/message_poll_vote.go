@@ -153,7 +153,7 @@ func (s Asides) Voters(r Reader, id wire.MessageID, option uint32, p Paging) (pa
 		case m.More.Poll.Anonymous:
 			refused = &kernel.RefusedError{Refusal: kernel.Forbidden, Text: "the poll is anonymous"}
 		default:
-			scanAfter(c.v, voterKey(c.scope, m.Seq, option, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
+			c.scanUsers(r.User, voterKey(c.scope, m.Seq, option, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
 		}
 		return kernel.None
 	})

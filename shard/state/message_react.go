@@ -2,8 +2,8 @@ package state
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/quorate/quorate/internal/emoji"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -59,18 +59,21 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
-	emoji := c.spelling(t, conv, m)
-	key := reactionKey(conv.scope, m.Seq, emoji, h.Actor)
+	if !c.Remove && conv.guardsReaders(t) && !emoji.Is(c.Emoji) {
+		return kernel.Refuse(kernel.Invalid, "a reaction to a message of an official account must be one emoji")
+	}
+	spelled := c.spelling(t, conv, m)
+	key := reactionKey(conv.scope, m.Seq, spelled, h.Actor)
 	if (t.Get(key) == nil) == c.Remove {
 		return kernel.Result{Existed: true}
 	}
 	more := m.changeMore()
-	i := slices.IndexFunc(more.Reactions, func(r Reaction) bool { return r.Emoji == emoji })
+	i := slices.IndexFunc(more.Reactions, func(r Reaction) bool { return r.Emoji == spelled })
 	if i < 0 {
-		if i = len(more.Reactions); i == maxReactions {
+		if i = len(more.Reactions); conv.shownReactions(t, m) >= maxReactions {
 			return kernel.Refuse(kernel.Limit, "the message has as many different reactions as it may")
 		}
-		more.Reactions = append(more.Reactions, Reaction{Emoji: emoji})
+		more.Reactions = append(more.Reactions, Reaction{Emoji: spelled})
 	}
 	if c.Remove {
 		more.Reactions[i].Count--
@@ -85,6 +88,15 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.appendMetadataEntry(t, e)
 }
 
+// shownReactions counts the reactions that users see. The texts that earlier releases stored under an official message
+// are hidden, and must not use up its places.
+func (c *conversation) shownReactions(t *txn, m *Message) int {
+	if c.guardsReaders(t) {
+		m = m.For(t.Header.Actor, c.info.Policy.Preset)
+	}
+	return len(m.More.Reactions)
+}
+
 // spelling returns the form of the emoji under which the reaction is stored. Forms differ only in Unicode variation
 // selectors. The first choice is the form with which the actor has already reacted. The second choice is a form that
 // the message already has. Below format level 11 spelling returns c.Emoji unchanged.
@@ -93,9 +105,9 @@ func (c *React) spelling(t *txn, conv *conversation, m *Message) string {
 	if len(all) == 0 || !t.AtLevel(11) {
 		return c.Emoji
 	}
-	for _, emoji := range all {
-		if t.Get(reactionKey(conv.scope, m.Seq, emoji, t.Header.Actor)) != nil {
-			return emoji
+	for _, form := range all {
+		if t.Get(reactionKey(conv.scope, m.Seq, form, t.Header.Actor)) != nil {
+			return form
 		}
 	}
 	return all[0]
@@ -104,33 +116,27 @@ func (c *React) spelling(t *txn, conv *conversation, m *Message) string {
 // spellingsOf returns the forms of an emoji that occur in the message's reactions. Forms differ only in variation
 // selectors. An exact match comes first. Only a message from before format level 11 can have several forms of one
 // emoji.
-func (m *Message) spellingsOf(emoji string) (all []string) {
+func (m *Message) spellingsOf(form string) (all []string) {
 	if m.More == nil {
 		return nil
 	}
-	bare := withoutSelectors(emoji)
+	bare := emoji.Bare(form)
 	for _, r := range m.More.Reactions {
-		if r.Emoji == emoji {
-			all = slices.Insert(all, 0, emoji)
-		} else if withoutSelectors(r.Emoji) == bare {
+		if r.Emoji == form {
+			all = slices.Insert(all, 0, form)
+		} else if emoji.Bare(r.Emoji) == bare {
 			all = append(all, r.Emoji)
 		}
 	}
 	return all
 }
 
-// withoutSelectors removes the text and emoji variation selectors, which keyboards use inconsistently. They are two
-// fixed code points, so apply needs no Unicode table.
-func withoutSelectors(emoji string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(emoji, "\ufe0f", ""), "\ufe0e", "")
-}
-
 // uncountReaction decrements an emoji's count after a reaction row was erased.
-func uncountReaction(t *txn, c *conversation, m *Message, emoji string) {
+func uncountReaction(t *txn, c *conversation, m *Message, form string) {
 	more := m.changeMore()
 	more.Reactions = slices.Clone(more.Reactions)
 	for i := range more.Reactions {
-		if more.Reactions[i].Emoji == emoji {
+		if more.Reactions[i].Emoji == form {
 			more.Reactions[i].Count--
 		}
 	}

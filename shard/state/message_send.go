@@ -181,7 +181,8 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 	return result
 }
 
-// checkID refuses an id that is already taken, or that was set by an actor other than the app.
+// checkID checks a message that names its own id. It refuses an id that is already taken or that was set by an actor
+// other than the app, and an announcement that nobody would receive.
 func (c *SendMessage) checkID(t *txn, h *kernel.Header, conv *conversation) kernel.Result {
 	switch {
 	case c.ID == "":
@@ -190,6 +191,8 @@ func (c *SendMessage) checkID(t *txn, h *kernel.Header, conv *conversation) kern
 		return kernel.Refuse(kernel.Forbidden, "only the app chooses a message's id")
 	case findMessage(t, conv.scope, c.ID) != nil:
 		return kernel.Refuse(kernel.Exists, "there is a message with this id")
+	case c.missesAddressee(t, conv):
+		return kernel.Refuse(kernel.NotMember, "the user has left the chat")
 	default:
 		return kernel.Result{}
 	}
@@ -288,7 +291,9 @@ func (c *conversation) storeNewMessage(t *txn, m *Message, previousTimestamp int
 		t.SetTimer(m.Timestamp+policy.RetentionMillis, timerRetention, c.scope.Key(nil, tableHead))
 	}
 	if t.report != nil {
-		t.appendEntry(c.scope, c.log(), t.sent.toEntry())
+		e := t.sent.toEntry()
+		e.official = c.guardsReaders(t)
+		t.appendEntry(c.scope, c.log(), e)
 	}
 	if m.Brought == 0 && !m.Is(TraitStreamed) {
 		listUpdater{c, t}.logCompletedMessage(m.Offset)

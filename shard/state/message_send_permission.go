@@ -10,6 +10,9 @@ import (
 // role, mutes and bans as [SendMessage] does, and stores nothing. It does not check a direct chat's blocks or
 // friendship: see [People.Estranged]. Callers use it, for example, for a transient message, which is not stored.
 func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.UserID) error {
+	if isOthersThread(id, user) {
+		return &kernel.RefusedError{Refusal: kernel.NotMember}
+	}
 	v, err := s.View()
 	if err != nil {
 		return err
@@ -65,6 +68,13 @@ func (c *conversation) checkSpeaker(actor wire.UserID, m *Member, now int64) ker
 		return kernel.NotMember
 	case who != WhoAnyone && !c.info.Policy.permits(m, MaySpeak):
 		return kernel.Forbidden
+	default:
+		return c.checkMuted(m, now)
+	}
+}
+
+func (c *conversation) checkMuted(m *Member, now int64) kernel.Refusal {
+	switch {
 	case c.head.flags&headMuted != 0 && m.Role < RoleManager, m.mutedForEver():
 		return kernel.Muted
 	case m.mutedAt(now):
@@ -84,7 +94,7 @@ func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel
 }
 
 // findMessageToAnnotate finds the message that is the target of a reaction, vote or extension, or returns a refusal.
-// Read-only members are allowed to annotate messages in these ways, but individually muted users are not.
+// Read-only members are allowed to annotate messages in these ways, unless they or the conversation are muted.
 func findMessageToAnnotate(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
 	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.None {
@@ -105,10 +115,26 @@ func (c *conversation) mayAnnotate(t *txn, m *Message, rules PairRules) kernel.R
 	if r := c.maySpeak(t, actor); r != kernel.None && (r != kernel.Forbidden || t.member(c.scope, actor).mutedAt(t.Stamp)) {
 		return kernel.Refuse(r, "may not speak here")
 	}
+	if r := c.silences(t, actor); r != kernel.None && t.AtLevel(privateAccountsLevel) {
+		return kernel.Refuse(r, "may not speak here")
+	}
 	if r, silent := directChatRefusal(t, c.scope, actor, rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
 		return kernel.Refuse(r, "")
 	}
 	return kernel.Result{}
+}
+
+// silences returns the refusal of an actor who is muted, alone or with the whole conversation. For a read-only member,
+// [conversation.maySpeak] reports only that they are read-only.
+func (c *conversation) silences(t *txn, actor wire.UserID) kernel.Refusal {
+	switch {
+	case actor == "":
+		return kernel.None
+	case c.info.Policy.Members:
+		return c.checkMuted(&t.member(c.scope, actor).Member, t.Stamp)
+	default:
+		return c.checkMuted(new(c.implicitMember(t, actor)), t.Stamp)
+	}
 }
 
 // maySend is like maySpeak, but also refuses a conversation that does not store messages.

@@ -246,6 +246,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	if c.Change.RetentionMillis != nil {
 		conv.head.flags |= headRetains
 		scheduleRetention(t, conv)
+		conv.reportService(t)
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy, Expired: policy.Members && old.Past && !policy.Past, Changed: noticesChange(&old, &policy)})

@@ -149,7 +149,7 @@ func (c *conversation) appendUpdates(updates []ChatUpdate, r kernel.Reader, d *D
 		u.Preview.fill(r, c, &m)
 		for _, one := range messages {
 			if one.Seq > m.JoinedSeq && one.visibleTo(user) && m.hasInHistory(r, c, one.Seq) {
-				u.Messages = append(u.Messages, one)
+				u.Messages = append(u.Messages, one.For(user, c.info.Policy.Preset))
 			}
 		}
 	}

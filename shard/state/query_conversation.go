@@ -84,6 +84,13 @@ func (s *Listings) EachDetail(app wire.AppID, afterID wire.ConversationID, want 
 // each is like EachDetail, but leaves the reading of details to f. Unlike EachDetail, it also visits conversations that
 // are gone.
 func (s *Listings) each(app wire.AppID, afterID wire.ConversationID, f func(conversationView) bool) error {
+	return s.eachHead(app, afterID, func(v *kernel.View, sc kernel.Scope) bool {
+		return f(conversationView{conversation: loadConversation(v, sc), v: v})
+	})
+}
+
+// eachHead is like each, but does not load the conversations.
+func (s *Listings) eachHead(app wire.AppID, afterID wire.ConversationID, f func(*kernel.View, kernel.Scope) bool) error {
 	v, err := s.View()
 	if err != nil {
 		return err
@@ -104,8 +111,7 @@ func (s *Listings) each(app wire.AppID, afterID wire.ConversationID, f func(conv
 			break
 		}
 		at = append(sc.Key(nil, tableHead), 0)
-		c := conversationView{conversation: loadConversation(v, sc), v: v}
-		if !f(c) {
+		if !f(v, sc) {
 			break
 		}
 	}

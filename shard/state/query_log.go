@@ -289,6 +289,8 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 		return nil // retention has deleted the message, so its audience is unknown
 	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.hidesCallFrom(user):
 		return nil
+	case e.official, p.Preset.isOfficial():
+		return e.forStranger(user)
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
 		return e
 	case !slices.Contains(e.Users, user):
@@ -299,10 +301,12 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	return &own
 }
 
-// IsSelective reports whether [Entry.For] might hide the entry from some members, regardless of the policy.
+// IsSelective reports whether [Entry.For] might hide or change the entry for some members, regardless of the policy.
 func (e *Entry) IsSelective() bool {
 	switch m := e.Message; {
 	case e.Kind.IsPrivate(), e.Kind == EntryTopicActivity, e.OnlyForActor(), e.Kind.IsCallStep() && e.Until != 0:
+		return true
+	case e.official && e.Kind != EntryMessage:
 		return true
 	case m == nil:
 		return e.Target != 0

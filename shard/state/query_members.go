@@ -62,11 +62,12 @@ func (s *Listings) AllMembers(app wire.AppID, after Joined, limit int) (page []J
 	return page, v.Close()
 }
 
-// MembersOfRank returns a page of the members with a rank. RoleNone selects all members.
+// MembersOfRank returns a page of the members with a rank. RoleNone selects all members. A subscriber of a service
+// finds only themselves.
 func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, more bool, err error) {
 	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		size := 0
-		scanMembers(c.v, memberScope(c.scope), rank, p, func(user wire.UserID, value []byte) bool {
+		visit := func(user wire.UserID, value []byte) bool {
 			m, err := decodeMember(user, value)
 			switch {
 			case err != nil:
@@ -79,7 +80,12 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 				p.Limit = 0
 			}
 			return appendToPage(&page, &more, p, m)
-		})
+		}
+		if c.concealed {
+			c.scanUsers(r.User, c.scope.Key(nil, tableMember), p.After, visit)
+		} else {
+			scanMembers(c.v, memberScope(c.scope), rank, p, visit)
+		}
 		adaptToTopic(c.v, c.scope, page)
 		return kernel.None
 	})
@@ -106,11 +112,12 @@ func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit fun
 	}
 }
 
-// MembersNamed returns the memberships of the given users, leaving out non-members.
+// MembersNamed returns the memberships of the given users, leaving out non-members and those who are concealed
+// from the reader.
 func (s Groups) MembersNamed(r Reader, users []wire.UserID) (found []Member, err error) {
 	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		for _, user := range users {
-			if m, ok := loadMember(c.v, c.scope, user); ok {
+			if m, ok := loadMember(c.v, c.scope, user); ok && (!c.concealed || user == r.User) {
 				found = append(found, m)
 			}
 		}

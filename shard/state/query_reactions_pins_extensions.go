@@ -29,11 +29,14 @@ func (s Asides) withMessage(r Reader, id wire.MessageID, query func(c conversati
 	})
 }
 
-// MarkOwn sets the Own fields of the reactions and polls in messages, to show the reader's own reactions and votes. It
-// changes the messages in place, so they must come straight from a query and must not be shared with other readers.
+// MarkOwn sets the Own fields of the reactions and polls in messages, to show the reader's own reactions and votes, and
+// applies [Message.For]. It changes the messages in place, so they must come straight from a query and must not be
+// shared with other readers.
 func (s Asides) MarkOwn(r Reader, messages []*Message) error {
-	reacted := func(m *Message) bool { return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) }
-	if !slices.ContainsFunc(messages, reacted) {
+	differs := func(m *Message) bool {
+		return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) || len(m.Targets) > 1
+	}
+	if !slices.ContainsFunc(messages, differs) {
 		return nil
 	}
 	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
@@ -45,6 +48,9 @@ func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 }
 
 func (c conversationView) markOwn(m *Message, reader wire.UserID) {
+	if shown := m.For(reader, c.info.Policy.Preset); shown != m {
+		*m = *shown
+	}
 	if m.Is(TraitPoll) {
 		loadRow(c.v, voteKey(c.scope, m.Seq, reader), &m.More.Poll.Own)
 	}
@@ -60,7 +66,7 @@ func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (p
 		if stored := m.spellingsOf(emoji); len(stored) > 0 {
 			emoji = stored[0]
 		}
-		scanAfter(c.v, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
+		c.scanUsers(r.User, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
 		return kernel.None
 	})
 	return page, more, err
@@ -73,7 +79,9 @@ func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Ext
 		scanAfter(c.v, asideKey(c.scope, m.Seq, asideExtension), "", func(_ string, value []byte) bool {
 			var row extensionRow
 			ok := readRow(c.v, value, &row)
-			all = append(all, row.Extension)
+			if !c.concealed || row.By == "" || row.By == r.User {
+				all = append(all, row.Extension)
+			}
 			return ok
 		})
 		return kernel.None

@@ -56,11 +56,16 @@ type conversationView struct {
 	v *kernel.View
 
 	hidden map[wire.Seq]bool // the messages that the reader has deleted for themselves
+
+	concealed bool // see [Access.ConcealsOthers]
 }
 
 // access opens a conversation for a reader, or returns why they may not read it.
 func access(v *kernel.View, s kernel.Scope, user wire.UserID) (conversationView, Access, *kernel.RefusedError) {
 	c := conversationView{conversation: loadConversation(v, s), v: v}
+	if isOthersThread(wire.ConversationID(s.Root), user) {
+		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: kernel.NotMember}
+	}
 	if r := c.live(v.Now()); r != kernel.None {
 		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
 	}
@@ -68,7 +73,7 @@ func access(v *kernel.View, s kernel.Scope, user wire.UserID) (conversationView,
 	if r != kernel.None {
 		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
 	}
-	if a.hides {
+	if c.concealed = a.ConcealsOthers(user); a.hides {
 		m, _ := loadMember(v, s, user)
 		c.hidden = loadHidden(v, s, &m, a.AfterSeq)
 	}
@@ -117,7 +122,9 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 	results := make([]UserAccess, 0, len(users))
 	for _, u := range users {
 		one := UserAccess{User: u, Refusal: refusal}
-		if refusal == kernel.None {
+		if isOthersThread(id, u) {
+			one.Refusal = kernel.NotMember
+		} else if refusal == kernel.None {
 			one.Access, one.Refusal = c.access(u)
 		}
 		results = append(results, one)
@@ -128,6 +135,9 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 // readable returns a conversation and the reader's membership, and refuses non-members. The empty reader is the app,
 // which may read every conversation. In the app's [BroadcastLog], every user who is not banned counts as a member.
 func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation, Member, *kernel.RefusedError) {
+	if isOthersThread(wire.ConversationID(s.Root), reader) {
+		return nil, Member{}, &kernel.RefusedError{Refusal: kernel.NotMember}
+	}
 	c := loadConversation(v, s)
 	if refusal := c.live(v.Now()); refusal != kernel.None {
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}

@@ -39,6 +39,9 @@ func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (pag
 		if refusal := mayReadReceipts(m, r.User); refusal != kernel.None {
 			return refusal
 		}
+		if c.concealed { // the app has sent the message in this subscriber's name
+			return kernel.Forbidden
+		}
 		add := func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) }
 		if unread {
 			c.nonReaders(m, p.After, add)

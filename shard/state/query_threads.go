@@ -280,7 +280,7 @@ func (s Asides) Followers(r Reader, thread wire.MessageID, p Paging) (page Membe
 		page.Preset = c.info.Policy.Preset
 		for more := true; more; {
 			var users []wire.UserID
-			scanAfter(c.v, followerKey(c.scope, root, ""), p.After, func(user wire.UserID, value []byte) bool {
+			c.scanUsers(r.User, followerKey(c.scope, root, ""), p.After, func(user wire.UserID, value []byte) bool {
 				var cursor ThreadCursor
 				if readRow(c.v, value, &cursor) && cursor.Following {
 					users, p.After = append(users, user), user

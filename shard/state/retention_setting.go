@@ -62,6 +62,7 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp)
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
+	conv.reportService(t)
 	scheduleRetention(t, conv)
 	return kernel.Result{Conversation: c.Conversation}
 }

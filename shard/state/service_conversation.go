@@ -19,7 +19,8 @@ import (
 // [ThreadOf]). So the thread can be found without a lookup, and its id identifies the service. The thread is created
 // with the first message from either side, even if the user is not subscribed. Because the user is a member, the user
 // log, subscriptions, history and unread counts work as in any other conversation. No other user is allowed to read the
-// thread. Only the app can create the thread or change its membership.
+// thread. Only the app can create the thread or change its membership. The thread ends with its service or its user:
+// see service_thread.go and erase_service.go.
 //
 // Messages for all users of the app are in one conversation, the [BroadcastLog] of [PresetBroadcast]. It stores no
 // members, so anybody may read it. Each message is wrapped in a [Broadcast], which names its service and its expiry. A

@@ -75,8 +75,8 @@ func listMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*le
 }
 
 // mayListMembers returns an error if the user may not list a conversation's members. If a query for conversations would
-// hide the members from a non-member, then that user may not list them here either. Chat rooms and service (system)
-// conversations are exempt from this check.
+// hide the members from a non-member, then that user may not list them here either. Chat rooms are exempt from this
+// check. So are service (system) conversations, whose page has no other subscribers: see [ask.Members].
 func (c *client) mayListMembers(ctx context.Context, id wire.ConversationID, page *ask.MemberPage) error {
 	open := page.Exposure == state.ExposureFull && !c.tenant().settings.Allow.PrivateQueries
 	if open || page.Preset == state.PresetRoom || page.Preset == state.PresetSystem {

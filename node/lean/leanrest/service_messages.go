@@ -67,7 +67,15 @@ func (q *request) sendFromService(service wire.ConversationID, n *newMessage, c 
 	if err == nil && len(result.Refused) == len(to) {
 		err = targetRefused(kernel.Result{Refusal: result.Refused[0].Refusal})
 	}
-	return sendResponse(result.ID, result.Sent.Timestamp), err
+	response := sendResponse(result.ID, result.Sent.Timestamp)
+	if len(result.Refused) > 0 { // LeanCloud's API has no such field
+		skipped := make([]map[string]any, len(result.Refused))
+		for i, r := range result.Refused {
+			skipped[i] = map[string]any{"client_id": r.User, "reason": r.Refusal.String()}
+		}
+		response["skipped"] = skipped
+	}
+	return response, err
 }
 
 // sendTransientToUsers delivers a transient message to those recipients who have a thread with the service.

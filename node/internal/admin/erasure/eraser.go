@@ -31,6 +31,9 @@ const (
 // Eraser coordinates erasures. An erasure has two phases. In a sweep, each shard scans its rows, and erases the rows
 // that match. In the purge that follows the sweeps, each node rewrites its files without the deleted data.
 //
+// The private chats between users and official accounts are erased with their user, and with their account. So are an
+// account's announcements to all users.
+//
 // The Eraser ends a user's sessions before the sweeps. It fails if new rows still appear after 30 sweeps.
 //
 // The file shard/state/row_table.go defines what a sweep does to each kind of row. Some rows hold a copy of other data,

@@ -47,7 +47,7 @@ func matchDocument(e *state.Erasure, class string, d *document.Document) (matche
 	case moderation.ReportClass:
 		var r moderation.Report
 		column(moderation.ColumnReport, &r)
-		users, matches = append(users, r.By, r.Message.From, r.Message.Editor), e.Conversation != "" && e.Conversation.Includes(r.Conversation)
+		users, matches = append(users, r.By, r.Message.From, r.Message.Editor), e.Conversation != "" && (e.Conversation.Includes(r.Conversation) || e.CoversThread(r.Conversation))
 	case files.Class:
 		matches = files.BelongsTo(d, e.User)
 	case announcement.Class:

@@ -1,13 +1,13 @@
 package erasure
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/delivery"
@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// rowsPerCommand is how many rows one erase command names.
+// rowsPerCommand is the most rows that one erase command names.
 const rowsPerCommand = 250
 
 // Sweep is one pass through the rows of a shard. It is both the request and the response of the peer RPC.
@@ -80,24 +80,25 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if err != nil {
 		return s, errors.Join(err, view.Close())
 	}
-	c := &state.Erase{User: s.User, Conversation: s.Conversation}
+	var batch rowBatch
 	flush := func() {
-		if len(c.Rows) > 0 {
+		view.Fail(tasks.All(batch.commands, func(_ int, c *state.Erase) error {
 			_, err := propose.As(ctx, w.router, kernel.Header{App: s.App}, jobQueue, c)
-			view.Fail(err)
-		}
-		c.Rows = nil
+			return err
+		}))
+		batch = rowBatch{}
 	}
 	start, end := kernel.Bounds(r.Slots)
 	view.Scan(start, end, func(key, value []byte) bool {
 		if o, _ := state.OwnerOf(key); o.App == s.App {
 			s.Read++
 		}
-		needsCommand, err := w.sweepRow(ctx, &s, related, key, value)
+		target := targetOf(&s.Erasure, related, key, value)
+		needsCommand, err := w.sweepRow(ctx, &s, target, related, state.Row{Key: key, Value: value})
 		if view.Fail(err); needsCommand {
-			c.Rows = append(c.Rows, state.Row{Key: bytes.Clone(key)})
+			batch.add(target, key)
 		}
-		if len(c.Rows) == rowsPerCommand {
+		if batch.rows == rowsPerCommand {
 			flush()
 		}
 		return ctx.Err() == nil
@@ -107,10 +108,19 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	return s, cmp.Or(view.Close(), related.Close(), ctx.Err())
 }
 
+// targetOf returns the erasure that applies to a row: that of a private chat which goes with e, or else e itself.
+func targetOf(e *state.Erasure, related kernel.Reader, key, value []byte) *state.Erasure {
+	if chat := e.OfThread(key); chat != nil && (chat.Concerns(key, value) || !e.Concerns(key, value) && chat.Scrubs(related, key, value)) {
+		return chat
+	}
+	return e
+}
+
 // sweepRow examines one row, and adds to the counts in s if the row matches. sweepRow itself erases a matching row that
-// holds an object, the undo record of an import, a file or a queued hook event. For any other row, sweepRow reports
-// whether the row needs a [state.Erase] command.
-func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader, key, value []byte) (needsCommand bool, _ error) {
+// holds an object, the undo record of an import, a file, a queued hook event or an announcement. For any other row,
+// sweepRow reports whether the row needs a [state.Erase] command for target.
+func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, target *state.Erasure, related kernel.Reader, row state.Row) (needsCommand bool, _ error) {
+	key, value := row.Key, row.Value
 	if s.Thorough {
 		s.noteFile(key, value)
 	}
@@ -122,7 +132,7 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 		s.Found++
 		return false, w.eraseUndoRecord(ctx, s.App, record)
 	}
-	if file, ok := state.FileInRow(key, value); ok && s.Concerns(key, value) {
+	if file, ok := state.FileInRow(key, value); ok && target.Concerns(key, value) {
 		s.Found++
 		return false, attachments.Drop(ctx, w.router, file, state.DropAlways, w.eraseBlob)
 	}
@@ -131,10 +141,15 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 		_, err := delivery.SettleHookEvents(ctx, w.router, s.App, settle)
 		return false, err
 	}
-	switch {
-	case s.Concerns(key, value):
+	if id := s.BroadcastIn(key, value); id != "" {
 		s.Found++
-	case s.Thorough && s.Scrubs(related, key, value):
+		_, err := propose.As(ctx, w.router, kernel.Header{App: s.App}, jobQueue, &state.DeleteMessage{Conversation: state.BroadcastLog, ID: id})
+		return false, err
+	}
+	switch {
+	case target.Concerns(key, value):
+		s.Found++
+	case s.Thorough && target.Scrubs(related, key, value):
 		s.Scrubbed++
 	default:
 		return false, nil
@@ -145,6 +160,9 @@ func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader,
 // Concerns reports whether a row matches an erasure, which would then delete or change the row. It ignores rows from
 // which the erasure would only remove a copy; see [state.Erasure.Scrubs].
 func Concerns(e *state.Erasure, key, value []byte) bool {
+	if chat := e.OfThread(key); chat != nil && chat.Concerns(key, value) || e.BroadcastIn(key, value) != "" {
+		return true
+	}
 	_, object := matchObject(e, key, value)
 	return object || matchUndoRecord(e, key, value) != nil || matchHookEvent(e, key, value) != nil || e.Concerns(key, value)
 }

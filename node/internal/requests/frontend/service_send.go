@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/node/ask"
@@ -96,8 +97,8 @@ type thread struct {
 	user    wire.UserID
 }
 
-// sendInThread sends a message to a thread. If the thread does not exist or its user has left, sendInThread opens the
-// thread and sends again.
+// sendInThread sends a message to a thread. If the thread does not exist, was destroyed or has lost its user,
+// sendInThread opens the thread and sends again.
 func sendInThread(ctx context.Context, log Log, h kernel.Header, t thread, send *state.SendMessage) (kernel.Result, error) {
 	id, ok := state.ThreadOf(t.service, t.user)
 	if !ok || t.user == "" {
@@ -105,13 +106,28 @@ func sendInThread(ctx context.Context, log Log, h kernel.Header, t thread, send 
 	}
 	send.Conversation = id
 	r, err := log.Change(ctx, h, send)
-	if err != nil || r.Refusal != kernel.NotFound && r.Refusal != kernel.NotMember {
+	if err != nil || !slices.Contains([]kernel.Refusal{kernel.NotFound, kernel.Gone, kernel.NotMember}, r.Refusal) {
 		return r, err
+	}
+	if h.Actor == "" {
+		if r, err := t.refuseErased(ctx, log); err != nil || r.Refusal != kernel.None {
+			return r, err
+		}
 	}
 	if r, err := t.open(ctx, log, id); err != nil || r.Refusal != kernel.None {
 		return r, err
 	}
 	return log.Change(ctx, h, send)
+}
+
+// refuseErased refuses the thread of an erased user, until somebody uses the id again. Otherwise the id's next holder
+// would read what the app still writes to the erased user.
+func (t thread) refuseErased(ctx context.Context, log Log) (kernel.Result, error) {
+	a, err := log.Ask(ctx, t.app, t.user, string(t.user), &ask.Request{Sessions: &ask.Sessions{}})
+	if err == nil && a.Sessions.Erased && a.Sessions.Devices.ActiveAt == 0 && len(a.Sessions.Devices.All) == 0 {
+		return kernel.Refuse(kernel.Forbidden, "the user was erased"), nil
+	}
+	return kernel.Result{}, err
 }
 
 // open creates the thread, or adds its user back to it.

@@ -70,7 +70,7 @@ func getConversation(c *call) query {
 // only if the conversation's policy makes it findable or lists it in the directory. Even then, the members and the
 // activity are left out.
 func readConversation(from *call, st *state.State, r state.Reader, memberLimit int) (*pb.Conversation, error) {
-	_, denied := st.CanRead(r.App, r.Conversation, r.User)
+	access, denied := st.CanRead(r.App, r.Conversation, r.User)
 	if refused, ok := errors.AsType[*kernel.RefusedError](denied); denied != nil && (!ok || refused.Refusal != kernel.NotMember) {
 		return nil, denied
 	}
@@ -85,7 +85,11 @@ func readConversation(from *call, st *state.State, r state.Reader, memberLimit i
 		return preview(from.withJoinSetting(&c)), nil
 	}
 	out := conversation(from.withJoinSetting(&c))
-	if memberLimit > 0 {
+	if memberLimit > 0 && access.ConcealsOthers(r.User) {
+		if c.Policy.Members {
+			out.Members = []string{string(r.User)}
+		}
+	} else if memberLimit > 0 {
 		page, err := st.Members(r.App, r.Conversation, "", memberLimit)
 		if err != nil {
 			return nil, err

@@ -26,7 +26,7 @@ func openAccountChat(ctx context.Context, c *call) (*pb.Response, error) {
 	chat, err := queryConversation(ctx, c, c.caller.User, id)
 	if code := wire.CodeOf(err); err == nil {
 		chat.Existed = true
-	} else if code == wire.CodeNotFound || code == wire.CodeNotMember {
+	} else if code == wire.CodeNotFound || code == wire.CodeGone || code == wire.CodeNotMember {
 		chat, err = createAccountChat(ctx, c, account, id)
 	}
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: chat}}, err

@@ -24,6 +24,7 @@ const (
 	DailyMessages     byte = 74 // an app's message count for each day; from format level 22
 	ImportedChats     byte = 75 // who can join an app's imported conversations; release 0.5.0 refuses it
 	Screen            byte = 76 // which stored rows can be exported in LeanCloud's format; from release 0.6.0
+	Accounts          byte = 85 // what private chats must know of their official accounts; from format level 23
 
 	// The binary versions of AskJSON, FilesJSON and LoginAttemptsJSON.
 	Ask           byte = 20

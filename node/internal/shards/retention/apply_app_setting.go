@@ -128,10 +128,11 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 	millis, visited, shorter := key.keep.Milliseconds(), 0, 0
 	err := r.State.Paced(func() error { return pace(seekWork) }).EachRetention(key.app, s.after, func(id wire.ConversationID, current int64) bool {
 		lengthens := current != 0 && (millis == 0 || current < millis)
-		if lengthens {
-			shorter++
-		}
-		if lengthens || current != millis && !key.onlyLengthen {
+		switch {
+		case j.followsAccount(id):
+		case lengthens:
+			ids, shorter = append(ids, id), shorter+1
+		case current != millis && !key.onlyLengthen:
 			ids = append(ids, id)
 		}
 		if visited++; visited == scanPage {

@@ -1,5 +1,6 @@
 // Package retention applies the settings with which an app limits how long data is kept: the
-// retention of messages, and the expiry of idle conversations.
+// retention of messages, and the expiry of idle conversations. It also makes the private chats of an official account
+// follow that account.
 //
 // By default, a shorter limit takes effect after a grace period. Nothing is deleted while the cluster's time is in
 // doubt, for example after the clocks have jumped.
