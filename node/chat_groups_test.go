@@ -179,11 +179,12 @@ func TestJoinRequests_TXG11_TXG12_TXG13_TXG14_TXG15_TXM54(t *testing.T) {
 		s.ok(ann.Conversation("tea").Group().Decide(s.ctx, "joe", false, "no"))
 		s.refused(errOf(joe.Conversation("tea").History(s.ctx, client.Range{})), wire.CodeNotMember)
 		s.says("2", len(sure(ann.Conversation("tea").Group().Requests(s.ctx, true, client.Paging{})).Items))
-		s.same(sure(joe.Conversation("tea").Group().Ask(s.ctx, "again")), client.Asked{Pending: true})
+		s.refused(errOf(joe.Conversation("tea").Group().Ask(s.ctx, "again")), wire.CodeForbidden)
+		s.same(sure(s.user("kim").Conversation("tea").Group().Ask(s.ctx, "and me")), client.Asked{Pending: true})
 
 		s.ok(ann.Conversation("tea").SetRole(s.ctx, "tom", client.RoleManager)) // who comes later sees what waits
 		s.after(time.Second)
-		s.says("[tea/joe:again:true]", requesters(tom.JoinRequests(s.ctx, client.Paging{})))
+		s.says("[tea/kim:and me:true]", requesters(tom.JoinRequests(s.ctx, client.Paging{})))
 	})
 }
 

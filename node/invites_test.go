@@ -159,20 +159,21 @@ func TestInvitations(t *testing.T) {
 
 		// The blocked cat cannot tell, reach bob, or replace ann's invitation.
 		s.all(bob.People().Block(s.ctx, "cat"))
-		for _, id := range []wire.ConversationID{"b", "g"} {
+		ann.group("h", client.Work, "cat", "kim")
+		for _, id := range []wire.ConversationID{"h", "g"} {
 			s.all(cat.Conversation(id).Group().Invite(s.ctx, 2*time.Hour, "spam", "bob"))
 		}
 		s.says("[g:ann:hi] 0", pending(bob), len(log(client.EntryInvitationChanged)))
-		s.says("1", len(sure(cat.Conversation("b").Group().Invitations(s.ctx, client.Paging{})).Items))
-		s.all(groups["b"].Invite(s.ctx, 10*time.Second, "please", "bob"))
-		s.says("[b:ann:please g:ann:hi]", pending(bob))
+		s.says("1", len(sure(cat.Conversation("h").Group().Invitations(s.ctx, client.Paging{})).Items))
+		s.all(s.user("kim").Conversation("h").Group().Invite(s.ctx, 10*time.Second, "please", "bob"))
+		s.says("[g:ann:hi h:kim:please]", pending(bob))
 		s.after(12 * time.Second)
 		s.says("[g:ann:hi]", pending(bob))
-		s.refused(bob.Conversation("b").Group().AnswerInvitation(s.ctx, true), wire.CodeNotFound)
+		s.refused(bob.Conversation("h").Group().AnswerInvitation(s.ctx, true), wire.CodeNotFound)
 
-		s.call(AppInfo{}, "bob", "block_conversation", `{"conversation":"c"}`)
+		s.call(AppInfo{}, "dan", "block_conversation", `{"conversation":"c"}`)
 		s.after(time.Second)
-		s.refused(errOf(groups["c"].Invite(s.ctx, 0, "", "bob")), wire.CodeForbidden)
+		s.refused(errOf(groups["c"].Invite(s.ctx, 0, "", "dan")), wire.CodeForbidden)
 
 		many := numbered("u", 1001)
 		s.all(groups["c"].Invite(s.ctx, 0, "", many[:500]...))

@@ -113,11 +113,11 @@ func TestPeopleEvents(t *testing.T) {
 		do("", "kick_user", `{"user":"nobody"}`)
 		want("user.signed_out [by:ann kept_device:desk reason:signed_out user:ann]", "user.signed_out [reason:kicked user:ann]")
 
-		do("ann", "add_friend", `{"user":"bob","text":"hi"}`)
-		do("bob", "decide_friend", `{"user":"ann"}`)
+		do("bob", "add_friend", `{"user":"ann","text":"hi"}`)
+		do("ann", "decide_friend", `{"user":"bob"}`)
 		do("ann", "add_friend", `{"user":"bob"}`)
 		do("ann", "remove_friends", `{"users":["bob"]}`)
-		want("friend.requested [by:ann other:bob text:hi user:ann]", "friend.declined [by:bob other:bob user:ann]",
+		want("friend.requested [by:bob other:ann text:hi user:bob]", "friend.declined [by:ann other:ann user:bob]",
 			"friend.requested [by:ann other:bob user:ann]", "friend.withdrawn [by:ann other:bob user:ann]")
 		do("ann", "add_friend", `{"user":"bob"}`)
 		do("bob", "decide_friend", `{"user":"ann","accept":true}`)
@@ -129,9 +129,9 @@ func TestPeopleEvents(t *testing.T) {
 			"user.unblocked [by:bob other:ann user:bob]")
 
 		do("bob", "create_conversation", `{"id":"tea","preset":"PRESET_PUBLIC"}`)
-		do("ann", "request_join", `{"conversation":"tea","text":"please"}`)
-		do("bob", "decide_join", `{"conversation":"tea","user":"ann","reason":"full"}`)
-		want("join.requested [by:ann conversation:tea text:please user:ann]", "join.declined [by:bob conversation:tea text:full user:ann]")
+		do("joe", "request_join", `{"conversation":"tea","text":"please"}`)
+		do("bob", "decide_join", `{"conversation":"tea","user":"joe","reason":"full"}`)
+		want("join.requested [by:joe conversation:tea text:please user:joe]", "join.declined [by:bob conversation:tea text:full user:joe]")
 		do("ann", "request_join", `{"conversation":"tea"}`)
 		do("bob", "decide_join", `{"conversation":"tea","user":"ann","accept":true}`)
 		do("bob", "send_message", `{"conversation":"tea","text":"welcome"}`)

@@ -65,7 +65,7 @@ func (s *AbuseSettings) all() []setting {
 	}
 	const uploads = ratelimit.UploadBytes
 	return []setting{
-		rate(ratelimit.Sends, "messages, edits, reactions and pins", " Transient messages have a second budget of this size."),
+		rate(ratelimit.Sends, "messages, edits, reactions, pins, join requests and invited users", " Transient messages have a second budget of this size."),
 		rate(ratelimit.Conversations, "new conversations", ""),
 		rate(ratelimit.FriendRequests, "friend requests", ""),
 		rate(ratelimit.Writes, "other changes", ""),

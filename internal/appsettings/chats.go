@@ -69,7 +69,7 @@ func (s *ChatSettings) all() []setting {
 		recall,
 		numbered(settingPresence, func(i int) { s.Presence = state.Audience(i) },
 			"The widest audience that can see whether a user is online and when they were last seen. With nobody, presence is not stored at all.", "everybody", "friends", "nobody"),
-		numbered(settingWriters, rule(state.PairFriendsOnly), "Who can send messages to each other in direct chats.", "anyone", "friends"),
+		numbered(settingWriters, rule(state.PairFriendsOnly), "Who can send messages to each other in direct chats, and notes with invitations.", "anyone", "friends"),
 		numbered(settingBlocked, rule(state.PairTellBlocked),
 			"What happens to a direct message from a blocked sender: it is dropped but appears to be sent, or it is refused.", "dropped", "refused"),
 		numbered(settingAdders, func(i int) { s.BlocksStopAdds = i == 1 },

@@ -8,3 +8,11 @@ type Tag uint64
 
 // EntryOfficial marks a log entry of an official account or of the announcements, between nodes. Format level 23.
 const EntryOfficial Tag = 1
+
+// The cooldown after a decline; format level 23.
+const (
+	InviteDeclinedAt     Tag = 10 // state.Invite.declinedAt
+	InviteDecliners      Tag = 11 // state.InviteUsers.Decliners
+	ContactDeclined      Tag = 12 // state.Contact.Declined
+	RelationshipDeclined Tag = 13 // state.relationshipSide.declined
+)

@@ -97,14 +97,27 @@ func (c Client) DecideFriend(ctx context.Context, req *pb.Request) (*pb.Response
 	named, err := protocol.CheckIDs[wire.UserID]("user", []string{r.GetUser()})
 	deed := state.DeedRefuse
 	if err == nil && r.GetAccept() {
-		if deed = state.DeedAccept; !r.GetOneWay() {
-			err = checkContactLimit(ctx, c, c.User, named[0], state.RelationFriend)
-		}
+		deed, err = state.DeedAccept, checkAcceptance(ctx, c, named[0], r.GetOneWay())
 	}
 	if err == nil {
 		_, err = relate(ctx, c, req, &state.Relate{Other: named[0], Deed: deed, OneWay: r.GetOneWay()})
 	}
 	return done(nil, err)
+}
+
+// checkAcceptance refuses to accept the friend request of a banned user, or one that would exceed the caller's limit of
+// friends.
+func checkAcceptance(ctx context.Context, c Client, other wire.UserID, oneWay bool) error {
+	switch banned, err := c.Banned(ctx, []wire.UserID{other}); {
+	case err != nil:
+		return err
+	case banned[other]:
+		return protocol.Refused("", kernel.NotFound, "the user has not asked to be friends")
+	case oneWay:
+		return nil
+	default:
+		return checkContactLimit(ctx, c, c.User, other, state.RelationFriend)
+	}
 }
 
 // RemoveFriends ends friendships.

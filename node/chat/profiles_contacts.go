@@ -46,6 +46,19 @@ func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...w
 	return found, err
 }
 
+// Banned returns those of the users whom the app has banned. A ban is stored only in the user's own slot. Readers of
+// the user's invitations, requests and listings look it up, so a ban needs no fan-out, and can end by itself.
+func (c Client) Banned(ctx context.Context, users []wire.UserID) (map[wire.UserID]bool, error) {
+	c.User = "" // only the app reads bans
+	users = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(users))), func(u wire.UserID) bool { return u == "" })
+	banned := map[wire.UserID]bool{}
+	return banned, readPersons(ctx, c, users, func(p *state.Person) {
+		if p.Banned {
+			banned[p.User] = true
+		}
+	})
+}
+
 // Visible returns the users whose presence the caller may see. It modifies users in place.
 func (c Client) Visible(ctx context.Context, users []wire.UserID) ([]wire.UserID, error) {
 	found, err := persons(ctx, c, users)
@@ -78,6 +91,50 @@ func contacts(ctx context.Context, c Client, q *state.ContactQuery) (state.Conta
 	return queryShard(ctx, c, ContactsQuery, c.User, *q)
 }
 
+// hideBannedRequests removes the friend requests of banned users from some contacts.
+func hideBannedRequests(ctx context.Context, c Client, all []state.Contact) error {
+	var senders []wire.UserID
+	for i := range all {
+		if all[i].Asked != nil {
+			senders = append(senders, all[i].User)
+		}
+	}
+	if len(senders) == 0 {
+		return nil
+	}
+	banned, err := c.Banned(ctx, senders)
+	for i := range all {
+		if banned[all[i].User] {
+			all[i].Asked = nil
+		}
+	}
+	return err
+}
+
+// contactPage returns a page of contacts, without the friend requests of banned users. It reads on until the page is
+// full, which takes a bounded number of queries because a user has at most [maxRequests] requests.
+func contactPage(ctx context.Context, c Client, q state.ContactQuery) (state.Contacts, error) {
+	var shown []state.Contact
+	for limit := q.Limit; ; q.Limit = protocol.MaxIDs {
+		own, err := contacts(ctx, c, &q)
+		if err == nil {
+			err = hideBannedRequests(ctx, c, own.Page)
+		}
+		if err != nil {
+			return own, err
+		}
+		for _, one := range own.Page {
+			if q.After = one.User; one.Relation()&q.Relation != 0 {
+				shown = append(shown, one)
+			}
+		}
+		if len(shown) >= limit || !own.More {
+			own.Page, own.More = shown[:min(len(shown), limit)], own.More || len(shown) > limit
+			return own, nil
+		}
+	}
+}
+
 // contactToProto converts a contact. It returns nil if the two users have no relationship.
 func contactToProto(c *state.Contact, all *state.Contacts) *pb.Contact {
 	if c.Relation() == 0 && !c.Reverse {
@@ -102,6 +159,9 @@ func personsWithContacts(ctx context.Context, c Client, users []wire.UserID) (ma
 		return found, err
 	}
 	own, err := contacts(ctx, c, &state.ContactQuery{Named: users})
+	if err == nil {
+		err = hideBannedRequests(ctx, c, own.Named)
+	}
 	for i := range own.Named {
 		found[own.Named[i].User].Contact = contactToProto(&own.Named[i], &own)
 	}
@@ -125,7 +185,7 @@ func (c Client) GetPeople(ctx context.Context, req *pb.Request) (*pb.Response, e
 // ListContacts returns a page of the user's friends, friend requests or blocked users.
 func (c Client) ListContacts(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	r := req.GetListContacts()
-	q := &state.ContactQuery{List: r.GetList(), Paging: state.Paging{After: wire.UserID(r.GetAfter()), Limit: limitOf(r.GetLimit(), protocol.MaxIDs)}}
+	q := state.ContactQuery{List: r.GetList(), Paging: state.Paging{After: wire.UserID(r.GetAfter()), Limit: limitOf(r.GetLimit(), protocol.MaxIDs)}}
 	switch r.GetRelation() {
 	case pb.Relation_RELATION_UNSPECIFIED, pb.Relation_RELATION_FRIENDS:
 		q.Relation = state.RelationFriend
@@ -136,7 +196,7 @@ func (c Client) ListContacts(ctx context.Context, req *pb.Request) (*pb.Response
 	default:
 		return nil, wire.Errorf(wire.CodeInvalid, "", "no such relation: %d", r.GetRelation())
 	}
-	own, err := contacts(ctx, c, q)
+	own, err := contactPage(ctx, c, q)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,7 @@ type Class uint8
 
 // The classes.
 const (
-	Sends          Class = iota // stored messages, edits, reactions and pins
+	Sends          Class = iota // stored messages, edits, reactions, pins, join requests, and each recipient of an invitation
 	Transients                  // messages that are not stored, so that typing does not use up Sends
 	Conversations               // conversations created
 	FriendRequests              // friend requests sent

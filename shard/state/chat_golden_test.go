@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"Invite.declinedAt", "InviteUsers.Decliners", "Contact.Declined", "relationshipSide.declined", "MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -69,6 +69,7 @@ func chatCommands() []kernel.Command {
 		full(&ConfigureRoom{}), full(&SetAttributes{}), full(&ChangeCounters{}),
 		full(&CreateInviteLink{}), full(&RevokeInviteLink{}), full(&JoinByLink{}), full(&InviteUsers{}), full(&AnswerInvitation{}), full(&RevokeInvitations{}),
 		&CreateConversation{ID: "tea", More: &Founding{Defaults: &PolicyChange{On: FeatureListed, SlowMillis: new(int64(7))}}},
+		&InviteUsers{Conversation: "tea", Users: []wire.UserID{"bob"}, Decliners: userList{"bob"}},
 		full(&BeginCopy{}), full(&AddMerged{}), full(&RemoveMembers{}),
 		full(&HoldFiles{}), &AddMerged{FileRef: FileRef{"tea", "m1"}, Messages: []MergedMessage{{Position: 1}, {Position: 2, Editor: "eve", Forwarded: true}}},
 		full(&BeginUpload{}), full(&AddFilePart{}), full(&FinishUpload{}), full(&DropFile{}), full(&SendMessage{}), full(&EditMessage{}),
@@ -92,7 +93,7 @@ func chatRows() []encodable {
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		full(&Call{}), full(&userCalls{}), &MessageMore{Carried: Carried{Traits: TraitCall}, Call: full(&Call{})},
 		full(&roomSettings{}), full(&countersRow{}),
-		full(&Invite{}),
+		full(&Invite{}), &Invite{Declined: true, declinedAt: 7}, &Contact{Declined: 7}, &relationship{Sides: [2]relationshipSide{{User: "ann", declined: 7}, {User: "bob", declined: 9}}},
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&relationship{}),
 		&Card{Status: "away", StatusLasts: true}, full(&peopleLogHead{}), full(&peopleEventRow{}),
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),

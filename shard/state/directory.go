@@ -23,8 +23,16 @@ func (c *conversation) updateDirectory(t *txn, wasListed bool) {
 	}
 }
 
+// isAbandoned reports whether a conversation has no members, and nobody can join it or its creator was erased. Requests
+// to join an empty group count as a way in only if the app has created it, because only the app can approve them.
+func (c *conversation) isAbandoned() bool {
+	joining := c.info.Policy.Joining()
+	closed := c.info.Policy.Members && joining != JoinAnyone && (joining != JoinApproval || c.info.Creator != "")
+	return c.head.members == 0 && (closed || c.info.Creator == Erased)
+}
+
 // EachListed calls f for each of the app's directory conversations in this shard, in no particular order. It skips
-// conversations from which the user is banned.
+// conversations from which the user is banned, and abandoned ones.
 func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation)) error {
 	v, err := s.View()
 	if err != nil {
@@ -35,7 +43,7 @@ func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID
 		scope, _, err := kernel.SplitKey(key)
 		if err != nil {
 			v.Fail(err)
-		} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
+		} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) && !c.isAbandoned() {
 			f(new(c.describe()))
 		}
 	})

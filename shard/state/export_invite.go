@@ -15,12 +15,14 @@ func exportInviteLink(x *exportedRow) record.Record {
 	return x.record("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
 }
 
+// exportInvitation leaves out the note of a received invitation. It is another user's text, which a block, a ban or the
+// app's settings might hide from the invitee.
 func exportInvitation(x *exportedRow) record.Record {
 	i, times := inviteFields(x)
 	if i.By == x.user {
 		return x.record("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
 	}
-	return x.record("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
+	return x.record("invitation_received", times...).With("from", i.By, "declined", i.Declined)
 }
 
 func exportUserInvitation(x *exportedRow) record.Record {

@@ -104,6 +104,9 @@ func exportUserEntry(x *exportedRow) record.Record {
 	case x.User != x.user:
 		return nil
 	}
+	if e = withoutBlocked(x.rows, userScope(x.App, x.user), e); e == nil {
+		return nil
+	}
 	r := record.Of("notice", eventFields(e)...).With("conversation", e.Conversation)
 	if e.Kind == EntryApplied && e.Actor != x.user {
 		return r

@@ -138,7 +138,7 @@ func exportLabels(x *exportedRow, _ string) record.Record {
 func exportContact(x *exportedRow, id string) record.Record {
 	c := loadContact(x.rows, userScope(x.App, x.user), wire.UserID(id))
 	return record.Of("contact", "user", id, "remark", c.Remark, "lists", x.labelNames(c.Labels), "properties", propertiesRecord(c.Properties)).
-		With(tieFields(&c.Tie)...).With("request_received", requestRecord(c.Asked))
+		With(tieFields(&c.Tie)...).With("request_received", requestRecord(c.Asked), "declined_invitation", record.Time(c.Declined))
 }
 
 func tieFields(t *Tie) record.Record {

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -9,6 +10,8 @@ import (
 // the permissions of the invite's creator. Those permissions are checked when the invite is used. So when a member is
 // removed or loses the permission, their invites stop working, and a removed member cannot use their own link to
 // return.
+//
+// Blocks and bans from the app are stored in users' slots, so the node checks them when an invite is read or used.
 //
 // The row that is stored with the conversation is authoritative. An invitee's own slot has a second row, which holds
 // only the creation and expiry times. That second row is used to list the invitee's invitations.
@@ -20,17 +23,27 @@ type Invite struct {
 
 	MaxUses, Uses uint32 // for a link; a MaxUses of 0 means no limit
 
-	Text     string // for an invitation
-	Declined bool
+	Text       string // for an invitation
+	Declined   bool
+	declinedAt int64 // from format level 23: see [inCooldown]
 
 	Suspended bool // not stored; set if the creator has lost the permission to admit users
 }
 
 func (i *Invite) fields(f *fieldCodec) {
+	taggedField(f, tagged.InviteDeclinedAt, &i.declinedAt)
 	f.values(&i.By, &i.Created, &i.Expires, &i.MaxUses, &i.Uses, &i.Text, &i.Declined)
 }
 
 func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Expires }
+
+// deleteAt returns when the row's timer deletes it, or 0 for never. A declined invitation's row stays for the cooldown.
+func (i *Invite) deleteAt() int64 {
+	if i.declinedAt == 0 {
+		return i.Expires
+	}
+	return max(i.Expires, i.declinedAt+cooldownMillis)
+}
 
 // maxInvites bounds a conversation's links, and separately its invitations.
 const maxInvites = 1000
@@ -53,7 +66,7 @@ func (key inviteKey) load(r kernel.Reader) *Invite {
 func (key inviteKey) store(t *txn, i *Invite) {
 	key.remove(t)
 	if t.Put(key, encodeRow(i)); i.Expires != 0 {
-		t.SetTimer(i.Expires, timerInvite, key)
+		t.SetTimer(i.deleteAt(), timerInvite, key)
 	}
 }
 
@@ -65,14 +78,14 @@ func (key inviteKey) remove(t *txn) bool {
 		return false
 	}
 	if t.Delete(key); old.Expires != 0 {
-		t.ClearTimer(old.Expires, timerInvite, key)
+		t.ClearTimer(old.deleteAt(), timerInvite, key)
 	}
 	return true
 }
 
 // sweepInvite handles the timer that deletes an expired invite.
 func sweepInvite(t *txn, key inviteKey) {
-	if t.Get(key) != nil && key.load(t) == nil {
+	if i := new(Invite); loadRow(t, key, i) && i.expired(t.Now()) && t.Now() >= i.deleteAt() {
 		t.Delete(key)
 	}
 }
@@ -81,12 +94,14 @@ func sweepInvite(t *txn, key inviteKey) {
 // deadline of the invite's timer.
 func repairInvite(t *txn, w kernel.Timer) int64 {
 	var i Invite
-	if !loadRow(t, w.Row, &i) || !t.InFuture(i.Created) {
+	if !loadRow(t, w.Row, &i) || !t.InFuture(max(i.Created, i.declinedAt)) {
 		return w.Due
 	}
-	i.Created, i.Expires = t.Stamp, t.Stamp+i.Expires-i.Created
+	if i.declinedAt = min(i.declinedAt, t.Stamp); t.InFuture(i.Created) {
+		i.Created, i.Expires = t.Stamp, t.Stamp+i.Expires-i.Created
+	}
 	t.Put(w.Row, encodeRow(&i))
-	return i.Expires
+	return i.deleteAt()
 }
 
 // admits reports whether the links and invitations that the user by has created are valid. An empty id stands for the

@@ -3,6 +3,7 @@ package state
 import (
 	"slices"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -10,8 +11,8 @@ import (
 
 const maxInvitationMillis = 90 * dayMillis
 
-// InviteUsers gives each user an [Invite]. It replaces an invitation that the user has declined or that another member
-// has made. Users who are refused are listed in Result.Users.
+// InviteUsers gives each user an [Invite]. It replaces an invitation that another member has made, or that the user has
+// declined, if its cooldown is over or the actor is the app. Users who are refused are listed in Result.Users.
 type InviteUsers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -21,7 +22,15 @@ type InviteUsers struct {
 	// Blockers are the users who have blocked the actor. To the actor they appear to be invited, so that the block
 	// stays private. But they are not notified, and any invitation that they have from another member is kept.
 	Blockers []wire.UserID
+
+	// Decliners are the users who have recently declined an invitation of the actor, to any conversation. They are
+	// refused. The field needs format level 23.
+	Decliners userList `json:",omitempty"`
 }
+
+type userList []wire.UserID
+
+func (l *userList) fields(f *fieldCodec) { listField(f, (*[]wire.UserID)(l)) }
 
 func (*InviteUsers) Kind() kernel.Kind         { return kindInviteUsers }
 func (c *InviteUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
@@ -29,6 +38,7 @@ func (c *InviteUsers) Append(b []byte) []byte  { return appendFields(b, c) }
 func (c *InviteUsers) Decode(in *bin.Reader)   { readFields(in, c) }
 
 func (c *InviteUsers) fields(f *fieldCodec) {
+	taggedField(f, tagged.InviteDecliners, &c.Decliners)
 	f.values(&c.Conversation, &c.Text, &c.Millis)
 	listField(f, &c.Users)
 	listField(f, &c.Blockers)
@@ -43,7 +53,7 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	invitation := &Invite{By: h.Actor, Created: t.Stamp, Expires: t.Stamp + c.Millis, Text: c.Text}
 	remaining := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
 	for _, user := range users {
-		r := conv.invitable(user)
+		r := conv.invitable(user, c.Decliners)
 		if r == kernel.None && t.Get(inviteKeyOf(conv.scope, tableInvitation, user)) == nil {
 			if remaining--; remaining < 0 {
 				r = kernel.Limit
@@ -55,10 +65,14 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
 		}
 	}
-	if len(users) == 1 && len(result.Users) == 1 && result.Users[0].Refusal != kernel.Exists {
+	switch {
+	case len(users) != 1 || len(result.Users) != 1 || result.Users[0].Refusal == kernel.Exists:
+		return result
+	case result.Users[0].Refusal == kernel.Forbidden:
+		return refuseDeclined("an invitation")
+	default:
 		return kernel.Refuse(result.Users[0].Refusal, "")
 	}
-	return result
 }
 
 func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
@@ -97,13 +111,21 @@ func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
 }
 
 // invitable refuses a user who cannot be added to the conversation. The member limit is not checked until the user
-// accepts the invitation.
-func (c roster) invitable(user wire.UserID) kernel.Refusal {
+// accepts the invitation. Forbidden means that the user has recently declined.
+func (c roster) invitable(user wire.UserID, decliners []wire.UserID) kernel.Refusal {
 	if _, skipped := c.addable([]wire.UserID{user}); len(skipped) > 0 && skipped[0].Refusal != kernel.Limit {
 		return skipped[0].Refusal
 	}
+	var old Invite
+	loadRow(c.t, inviteKeyOf(c.scope, tableInvitation, user), &old)
+	if c.t.Header.Actor != "" && (inCooldown(old.declinedAt, c.t.Stamp) || slices.Contains(decliners, user)) {
+		return kernel.Forbidden
+	}
 	return kernel.None
 }
+
+// NoInvitation is the text of the refusal for an invitation that cannot be answered.
+const NoInvitation = "there is no invitation, or it has expired, was revoked or was declined"
 
 // AnswerInvitation accepts or declines the invitation that the actor has received. If the actor accepts but is already
 // a member, nothing changes and Result.Existed is set.
@@ -128,20 +150,32 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	switch invitation := conv.usableInvite(t, tableInvitation, string(h.Actor)); {
 	case invitation == nil:
-		return kernel.Refuse(kernel.NotFound, "there is no invitation, or it has expired, was revoked or was declined")
+		return kernel.Refuse(kernel.NotFound, NoInvitation)
 	case c.Accept:
 		return conv.admit(users)
 	case outboxFull(t, conv.conversation, users):
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
 	default:
-		invitation.Declined = true
-		t.Put(inviteKeyOf(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
-		conv.notifyInvitee(h.Actor, nil)
+		conv.declineInvitation(h.Actor, invitation)
 		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	}
 }
 
-// RevokeInvitations deletes invitations, including declined ones. Users who are refused are listed in Result.Users.
+// declineInvitation marks an invitation as declined, and starts its cooldown.
+func (c roster) declineInvitation(user wire.UserID, i *Invite) {
+	row := inviteKeyOf(c.scope, tableInvitation, user)
+	if i.Declined = true; !c.t.AtLevel(cooldownLevel) {
+		c.t.Put(row, encodeRow(i))
+		c.notifyInvitee(user, nil)
+		return
+	}
+	i.declinedAt = c.t.Stamp
+	row.store(c.t, i)
+	enqueueNote(c.t, c.scope, outboxInvitation, kernel.OutboxNote{By: i.By, Body: encodeRow(&Invite{Declined: true})}, user)
+}
+
+// RevokeInvitations deletes invitations, including declined ones. One that is in its cooldown expires instead, so that
+// its row stays. Users who are refused are listed in Result.Users.
 type RevokeInvitations struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -170,9 +204,15 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	for _, user := range users {
-		if r := conv.mayRevoke(inviteKeyOf(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
+		row := inviteKeyOf(conv.scope, tableInvitation, user)
+		invitation := row.load(t)
+		switch r := conv.mayRevoke(invitation); {
+		case r != kernel.None:
 			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
-		} else {
+		case inCooldown(invitation.declinedAt, t.Stamp):
+			invitation.Expires, invitation.Text = invitation.Created, ""
+			row.store(t, invitation)
+		default:
 			conv.endInvitation(user)
 		}
 	}
@@ -198,13 +238,18 @@ func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 }
 
 // applyInvitation applies an outbox row in the invitee's slot. It stores or removes the invitee's copy of an
-// invitation.
+// invitation. The row of a decline names the inviter in By, and has a body that says Declined.
 func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 	var times Invite
-	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
+	if (o.On || len(o.Body) > 0) && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
 		return false
 	}
-	u := t.user(o.App, o.User)
+	u, actor := t.user(o.App, o.User), o.By
+	if times.Declined {
+		if actor = o.User; o.By != "" {
+			noteDeclinedInvitation(t, u.scope, o.By)
+		}
+	}
 	row := inviteKeyOf(u.scope, tableUserInvitation, o.Conversation)
 	switch old := row.load(t); {
 	case o.On && (old == nil || *old != times):
@@ -212,6 +257,6 @@ func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 	case o.On || !row.remove(t):
 		return true // the slot already has this invitation, or has none to remove
 	}
-	u.appendAndWrite(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
+	u.appendFromOther(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: actor, Until: times.Expires})
 	return true
 }

@@ -64,6 +64,8 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Banned, "")
 	case len(c.Text) > maxReasonBytes:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
+	case a.declinedRecently(h.Actor):
+		return refuseDeclined("a request to join")
 	case !repeated && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
 		return kernel.Refuse(kernel.Limit, "too many requests wait for a decision")
 	}
@@ -78,6 +80,12 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 		t.recordPeopleEvent(conv.scope, &peopleevent.Event{Type: peopleevent.JoinRequested, User: h.Actor, By: h.Actor, Conversation: c.Conversation})
 	}
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
+}
+
+// declinedRecently reports whether a user's last request is in its cooldown.
+func (c joinRequests) declinedRecently(user wire.UserID) bool {
+	var a Application
+	return c.t.AtLevel(cooldownLevel) && loadRow(c.t, applicantKey(c.scope, true, user), &a) && !a.Accepted && inCooldown(a.Decided, c.t.Stamp)
 }
 
 // Decide accepts or refuses a join request. It fails with Conflict if the request was already decided.
@@ -177,7 +185,7 @@ func applyJoinRequestNotice(t *txn, o *kernel.OutboxRow) bool {
 	} else {
 		t.Delete(key)
 	}
-	u.appendAndWrite(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
+	u.appendFromOther(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
 	return true
 }
 
@@ -187,7 +195,7 @@ func applyJoinDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
-	t.user(o.App, o.User).appendAndWrite(t, &Entry{
+	t.user(o.App, o.User).appendFromOther(t, &Entry{
 		Kind: EntryDecided, Conversation: o.Conversation, Actor: o.By, Users: []wire.UserID{o.User}, Reason: string(o.Body), Until: o.At, Expired: !o.On,
 	})
 	return true

@@ -85,9 +85,14 @@ func readUserLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedError) {
 			v.Fail(err)
 			return false
 		}
-		page.Entries = append(page.Entries, e)
 		page.Upto = e.Offset
 		left -= e.size()
+		if q.Reader != "" {
+			e = withoutBlocked(v, s, e)
+		}
+		if e != nil {
+			page.Entries = append(page.Entries, e)
+		}
 		return left > 0
 	})
 	if left > 0 {

@@ -241,7 +241,7 @@ var rowTable = [256]rowKind{
 		user:         userRule{owns: inviteBelongsToUser},
 		export:       exported(sectionConversations, exportInvitation),
 		conversation: rule{action: deleteIfPresent},
-		retention:    rule{expireByTimer, "a timer deletes it when it expires, also if it was declined"},
+		retention:    rule{expireByTimer, "a timer deletes it when it expires, but not before the cooldown of a decline ends"},
 	},
 	tableOfficer: {
 		name: "Officer", owner: ownerConversation, restore: restoreFirst,

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -28,9 +29,11 @@ type Contact struct {
 	Remark     string     `json:",omitempty"` // the user's private name for the other user
 	Labels     []uint32   `json:",omitempty"` // the friend lists that contain the other user: see [Label]
 	Properties []Property `json:",omitempty"`
+	Declined   int64      `json:",omitempty"` // when the user last declined an invitation of the other user; from format level 23
 }
 
 func (c *Contact) fields(f *fieldCodec) {
+	taggedField(f, tagged.ContactDeclined, &c.Declined)
 	f.values(&c.Version, &c.Bond, &c.Remark, &c.Properties)
 	listField(f, &c.Labels)
 }

@@ -2,6 +2,7 @@ package state
 
 import (
 	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -18,6 +19,12 @@ type relationship struct{ Sides [2]relationshipSide }
 type relationshipSide struct {
 	User wire.UserID
 	Tie
+	declined int64 // when the other user last declined this user's request; from format level 23: see [inCooldown]
+}
+
+func (s *relationshipSide) fields(f *fieldCodec) {
+	taggedField(f, tagged.RelationshipDeclined, &s.declined)
+	f.values(&s.User, &s.Tie)
 }
 
 // Tie is one direction of a relationship: a user's friendship, block and pending request toward the other user.
@@ -43,9 +50,7 @@ func (t *Tie) fields(f *fieldCodec) {
 	nullableField(f, &t.Asks)
 }
 
-func (b *relationship) fields(f *fieldCodec) {
-	f.values(&b.Sides[0].User, &b.Sides[0].Tie, &b.Sides[1].User, &b.Sides[1].Tie)
-}
+func (b *relationship) fields(f *fieldCodec) { f.values(&b.Sides[0], &b.Sides[1]) }
 
 func loadRelationship(r kernel.Reader, s kernel.Scope) (b relationship) {
 	var k keyBuffer
@@ -118,8 +123,11 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	b.setUsers(c.User, c.Other)
 	was := b
 	own, other := b.sides(c.User)
-	if r := c.updateTies(&own.Tie, &other.Tie, t.Stamp); r.Refusal != kernel.None {
+	if r := c.updateTies(own, other, t.Stamp); r.Refusal != kernel.None {
 		return r
+	}
+	if c.Deed == DeedRefuse && t.AtLevel(cooldownLevel) {
+		other.declined = t.Stamp
 	}
 	result := kernel.Result{More: own.Asks != nil, Existed: b == was}
 	if result.Existed {
@@ -161,7 +169,7 @@ func (c *Relate) recordEvents(t *txn, before, after *relationship) {
 	}
 }
 
-func (c *Relate) updateTies(own, other *Tie, stamp int64) kernel.Result {
+func (c *Relate) updateTies(own, other *relationshipSide, stamp int64) kernel.Result {
 	switch c.Deed {
 	case DeedAsk:
 		return c.request(own, other, stamp)
@@ -177,16 +185,16 @@ func (c *Relate) updateTies(own, other *Tie, stamp int64) kernel.Result {
 			}
 		}
 	case DeedPart:
-		return c.unfriend(own, other)
+		return c.unfriend(&own.Tie, &other.Tie)
 	case DeedBlock:
-		*own, *other = Tie{Blocks: true}, Tie{Blocks: other.Blocks}
+		own.Tie, other.Tie = Tie{Blocks: true}, Tie{Blocks: other.Blocks}
 	default:
 		own.Blocks = false
 	}
 	return kernel.Result{}
 }
 
-func (c *Relate) request(own, other *Tie, stamp int64) kernel.Result {
+func (c *Relate) request(own, other *relationshipSide, stamp int64) kernel.Result {
 	switch {
 	case len(c.Text) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
@@ -196,6 +204,8 @@ func (c *Relate) request(own, other *Tie, stamp int64) kernel.Result {
 		other.befriend(stamp, other.Asks.Source)
 		own.befriend(stamp, c.Source)
 	case own.Friend && (c.OneWay || other.Friend):
+	case c.Befriend == BefriendApproval && inCooldown(own.declined, stamp): // comes first, so that a later block does not change the refusal
+		return refuseDeclined("a friend request")
 	case other.Blocks, c.Befriend == BefriendNobody: // the same refusal for both, so that a block is not revealed
 		return kernel.Refuse(kernel.Forbidden, "the user takes no requests")
 	case c.Befriend == BefriendAnyone:
@@ -205,6 +215,7 @@ func (c *Relate) request(own, other *Tie, stamp int64) kernel.Result {
 	default:
 		own.Asks = &FriendRequest{Text: c.Text, Source: c.Source, Asked: stamp, OneWay: c.OneWay}
 	}
+	other.declined = 0 // a user who asks has changed their mind
 	return kernel.Result{}
 }
 

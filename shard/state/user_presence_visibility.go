@@ -12,6 +12,9 @@ type Person struct {
 	// NextPulse is one more than the last offset of the feed that reports changes to their profile ([FeedProfile]). An
 	// older node leaves it 0.
 	NextPulse wire.Offset `json:",omitempty"`
+
+	Banned   bool  `json:",omitempty"` // the app has banned them; set only if the app is the reader
+	Declined int64 `json:",omitempty"` // when they last declined an invitation of the reader, in milliseconds since 1970
 }
 
 // Persons returns users of the shard as a reader is allowed to see them. An empty reader stands for the app.
@@ -29,10 +32,11 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 		p := Person{User: user, Card: loadProfile(v, sc), Online: getRow(v, sc.Key(k[:0], tableOnline)) != nil}
 		p.Erased = !p.Online && isVacant(v, sc, &p.Card)
 		p.NextPulse = startOffsetOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
+		p.Banned = reader == "" && loadUserHead(v, sc).bannedAt(v.Now())
 		if reader != "" && reader != user {
 			c, audience := loadContact(v, sc, reader), max(maxAudience, p.Audience)
 			p.Private = c.Blocks || audience == AudienceNobody || audience == AudienceFriends && !c.Friend
-			p.Audience, p.Barred = 0, false
+			p.Audience, p.Barred, p.Declined = 0, false, c.Declined
 		}
 		if p.Private = p.Private || maxAudience == AudienceNobody; p.Private {
 			p.Online, p.Seen, p.Away, p.StatusLasts = false, 0, false, false

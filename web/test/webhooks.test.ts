@@ -93,8 +93,8 @@ async function causePeopleEvents(deliveries: Delivery[]): Promise<void> {
   await client.signOut();
   await client.close();
 
-  await call("ann", "add_friend", { user: "joe", text: "Hello" });
-  await call("joe", "decide_friend", { user: "ann" });
+  await call("joe", "add_friend", { user: "ann", text: "Hello" });
+  await call("ann", "decide_friend", { user: "joe" });
   await call("ann", "add_friend", { user: "joe" });
   await call("ann", "remove_friends", { users: ["joe"] });
   await call("ann", "add_friend", { user: "joe" });
@@ -103,7 +103,7 @@ async function causePeopleEvents(deliveries: Delivery[]): Promise<void> {
   await call("joe", "block_users", { users: ["ann"], unblock: true });
 
   const conversation = "tea";
-  await call("tom", "decide_join", { conversation, user: "joe", reason: "No" });
+  await call("tom", "decide_join", { conversation, user: "max", reason: "No" });
   await call("joe", "request_join", { conversation, text: "Please" });
   await call("tom", "decide_join", { conversation, user: "joe", accept: true });
   const id = await call("tom", "send_message", { conversation, text: "Hi" });
@@ -199,7 +199,7 @@ test("the document describes each event, hook and push as it is delivered", asyn
   await inTea("tom", "mute", { users: ["bob"], seconds: 60 });
   await inTea("tom", "mute", { users: ["bob"], unmute: true });
   await inTea(undefined, "add_members", { users: ["eve"] });
-  await inTea("joe", "request_join", {});
+  await inTea("max", "request_join", {});
   await inTea("tom", "ban", { users: ["eve"], seconds: 60, reason: "Spam" });
   await inTea("tom", "ban", { users: ["eve"], lift: true });
   // A scheduled message fails if its sender has left. On a slow machine it may be sent before that.

@@ -72,6 +72,13 @@ type relationship [2]side
 // side is one user's half of a relationship.
 type side struct{ friend, blocks, requested, oneWay bool }
 
+// modelState is a relationship, and whose request has been declined. Such a user's later requests may be refused. The
+// model does not track when that cooldown ends.
+type modelState struct {
+	relationship
+	declined [2]bool
+}
+
 // linearize searches for an order of the operations between a and b that leads to the state end. Two users perform
 // about ten operations, so the search needs no limit.
 func linearize(c *chatIndex, a, b wire.UserID, end relationship) (events []int, ok bool) {
@@ -88,13 +95,13 @@ func linearize(c *chatIndex, a, b wire.UserID, end relationship) (events []int, 
 		ops, events = append(ops, op), append(events, i)
 	}
 	model := porcupine.NondeterministicModel{
-		Init: func() []any { return []any{relationship{}} },
+		Init: func() []any { return []any{modelState{}} },
 		Step: func(state, input, _ any) []any {
-			was, _ := state.(relationship)
+			was, _ := state.(modelState)
 			if e, isCall := input.(*history.Event); isCall {
 				return was.after(e)
 			}
-			if was[0].oneWay, was[1].oneWay = false, false; was == end {
+			if was.relationship[0].oneWay, was.relationship[1].oneWay = false, false; was.relationship == end {
 				return []any{was}
 			}
 			return nil
@@ -106,22 +113,31 @@ func linearize(c *chatIndex, a, b wire.UserID, end relationship) (events []int, 
 
 // after returns the states that can follow a call, given its response. The model does not track whether the other user
 // accepts friend requests automatically, so it tries both cases.
-func (b relationship) after(e *history.Event) (next []any) {
-	if e.Outcome == history.Unknown {
+func (b modelState) after(e *history.Event) (next []any) {
+	caller := 0
+	if e.Chat().User > e.Chat().Other {
+		caller = 1
+	}
+	if e.Outcome == history.Unknown || e.Outcome != history.OK && e.Chat().Key == history.DeedAsk && b.declined[caller] {
 		next = append(next, b)
 	}
 	for _, autoAccept := range []bool{false, true} {
 		now := b
-		own, other := &now[0], &now[1]
-		if e.Chat().User > e.Chat().Other {
-			own, other = other, own
-		}
+		own, other := &now.relationship[caller], &now.relationship[1-caller]
 		done := own.apply(other, e.Chat(), autoAccept)
-		if e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat().Key != history.DeedAsk || e.Chat().Pending == own.requested) {
+		if done && e.Chat().Key == history.DeedRefuse {
+			now.declined[1-caller] = true
+		}
+		if own.explains(e, done) {
 			next = append(next, now)
 		}
 	}
 	return next
+}
+
+// explains reports whether a call's response fits the caller's side after it, and whether the model has performed it.
+func (t *side) explains(e *history.Event, done bool) bool {
+	return e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat().Key != history.DeedAsk || e.Chat().Pending == t.requested)
 }
 
 func (t *side) befriend() { *t = side{friend: true} }

@@ -115,7 +115,11 @@ describe.runIf(hasChromium)("discovery and quiet chats", () => {
   });
 
   test("invitations are sent, withdrawn, declined and accepted", async () => {
-    const [[ann], [host]] = await Promise.all([stage.group(), stage.group()]);
+    const [[ann], [declined], [accepted]] = await Promise.all([
+      stage.group(),
+      stage.group(),
+      stage.group(),
+    ]);
     const cat = await stage.user("Cat");
     const page = await stage.show(ann);
     await button("Members").click();
@@ -136,19 +140,20 @@ describe.runIf(hasChromium)("discovery and quiet chats", () => {
     await button("Close").click();
     await page.locator("textarea").press("Escape");
 
-    await host.call("updateConversation", { name: "Choir" });
-    const invite = () =>
-      host.call("inviteUsers", {
+    const invite = async (host: Conversation) => {
+      await host.call("updateConversation", { name: "Choir" });
+      await host.call("inviteUsers", {
         users: [ann.client.user],
         text: "We need an alto",
       });
-    await invite();
+    };
+    await invite(declined);
     await page.getByRole("tab", { name: "Contacts 1 unread" }).click();
     await texts(".qr-request :is(b, p)").toEqual(["Choir", "We need an alto"]);
     await check("invitation");
     await button("Decline").click();
     await texts(".qr-request, .qr-tab-badge").toEqual([]);
-    await invite();
+    await invite(accepted);
     await button("Accept").click();
     await texts(".qr-title").toEqual(["Choir"]);
   });

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/meta/apps"
 	shardquery "github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -20,6 +21,8 @@ import (
 const (
 	defaultInvitationSeconds = 7 * 24 * 60 * 60
 	defaultInvitationPage    = 20
+
+	declinersLevel = 23 // the format level of [state.InviteUsers.Decliners]
 )
 
 func inviteUsers(c *call) kernel.Command {
@@ -30,16 +33,19 @@ func inviteUsers(c *call) kernel.Command {
 	}
 }
 
-// handleInviteUsers looks up which invitees have blocked the caller, and then proposes the command. It waits for that
-// lookup, so that the session's later commands cannot overtake this one.
+// handleInviteUsers looks up which invitees have blocked the caller or have recently declined, and then proposes the
+// command. It waits for that lookup, so that the session's later commands cannot overtake this one.
 func handleInviteUsers(c *call) {
 	command, err := inviteUsers(c).(*state.InviteUsers), c.Err
 	if err == nil && c.caller.User != "" {
-		command.Blockers, err = c.Shards.BlockersOf(c.failFast(c.Context), c.caller.App, c.caller.User, slices.Compact(slices.Sorted(slices.Values(command.Users))))
+		command.Blockers, command.Decliners, err = c.Shards.BlockersAndDecliners(c.failFast(c.Context), c.caller.App, c.caller.User, distinct(command.Users))
 	}
 	if err != nil {
 		c.fail(protocol.WithOp(c.Op, err))
 		return
+	}
+	if c.Table().Level() < declinersLevel { // the invitee's shard can learn of the level before this node does
+		command.Decliners = nil
 	}
 	change, err := c.encode(command, c.applySettings)
 	if err != nil {
@@ -52,6 +58,23 @@ func handleInviteUsers(c *call) {
 func answerInvitation(c *call) kernel.Command {
 	r := c.req.GetAnswerInvitation()
 	return &state.AnswerInvitation{Conversation: c.Conversation(r.GetConversation()), Accept: r.GetAccept()}
+}
+
+// checkAnswerInvitation refuses to accept an invitation that is hidden from the caller.
+func checkAnswerInvitation(ctx context.Context, c *call) error {
+	r := c.req.GetAnswerInvitation()
+	if !r.GetAccept() {
+		return nil
+	}
+	stored, err := c.readInvitation(ctx, []string{r.GetConversation()})
+	if err != nil || len(stored) == 0 { // the command refuses it, or recognizes a retry
+		return err
+	}
+	shown, err := c.showInvitations(ctx, stored)
+	if err == nil && len(shown) == 0 {
+		err = protocol.Refused(c.Op, kernel.NotFound, state.NoInvitation)
+	}
+	return err
 }
 
 // describeAnswerInvitation presents an accepted invitation to the app's interceptors as a join. A declined invitation
@@ -71,7 +94,7 @@ func revokeInvitations(c *call) kernel.Command {
 func handleListInvitations(c *call) {
 	switch {
 	case c.req.GetListInvitations().GetConversation() != "":
-		c.runQuery()
+		inSteps(listGroupInvitations)(c)
 	case c.caller.User == "":
 		c.fail(protocol.NeedsUser(c.Op))
 	default:
@@ -112,15 +135,65 @@ func (c *call) ownInvitation(st *state.State, r state.Reader) (*pb.Response, err
 	return invitationPage([]*pb.Invitation{out}, ""), nil
 }
 
-// listOwnInvitations lists the caller's invitations, and reads each one from its conversation. The caller's shard might
+// showInvitations applies blocks, bans and the setting pair.writers to some invitations: see [authors]. It drops the
+// caller's own invitations from blocked and banned users. In a member's list of a group's invitations, those lose only
+// their text.
+func (c *call) showInvitations(ctx context.Context, all []*pb.Invitation) (shown []*pb.Invitation, _ error) {
+	by, err := lookUpAuthors(ctx, c, all, (*pb.Invitation).GetBy)
+	if err != nil {
+		return nil, err
+	}
+	friendsOnly := apps.ChatSettings(c.Table(), c.caller.App).Pairs&state.PairFriendsOnly != 0
+	for _, i := range all {
+		inviter, own := wire.UserID(i.GetBy()), i.GetGroup() != nil
+		if own && by.hidden(inviter) {
+			continue
+		}
+		if by.hidden(inviter) || own && friendsOnly && by.isStranger(inviter) {
+			i.Text = ""
+		}
+		i.Suspended = i.GetSuspended() || by.banned[inviter]
+		shown = append(shown, i)
+	}
+	return shown, nil
+}
+
+// listGroupInvitations lists the invitations to one conversation. An invitee whose invitation is hidden gets the same
+// refusal as any other stranger.
+func listGroupInvitations(ctx context.Context, c *call) (*pb.Response, error) {
+	resp, err := c.queryShard(ctx)
+	if err != nil {
+		return nil, err
+	}
+	page := resp.GetInvitations()
+	shown, err := c.showInvitations(ctx, page.GetInvitations())
+	if err == nil && len(shown) < len(page.GetInvitations()) {
+		err = protocol.Refused(c.Op, kernel.NotMember, "")
+	}
+	return invitationPage(shown, page.GetNext()), err
+}
+
+// listOwnInvitations lists the caller's invitations.
+func listOwnInvitations(ctx context.Context, c *call) (resp *pb.Response, err error) {
+	skipEmptyPages(&c.req.GetListInvitations().After, func() (int, string) {
+		resp, err = c.readOwnInvitations(ctx)
+		return len(resp.GetInvitations().GetInvitations()), resp.GetInvitations().GetNext()
+	})
+	return resp, err
+}
+
+// readOwnInvitations reads a page of the caller's invitations, each from its conversation. The caller's shard might
 // still list invitations that have ended. Those invitations are left out.
-func listOwnInvitations(ctx context.Context, c *call) (*pb.Response, error) {
-	resp, err := c.Shards.Query(ctx, c.caller, string(c.caller.User), c.req)
+func (c *call) readOwnInvitations(ctx context.Context) (*pb.Response, error) {
+	resp, err := c.queryShard(ctx)
 	if err != nil {
 		return nil, err
 	}
 	known := resp.GetInvitations()
 	found, err := shardquery.Collect(ctx, shardquery.Grouping{Shards: c.Shards, App: c.caller.App, Size: 1}, conversationsOf(known.GetInvitations()), c.readInvitation)
+	if err == nil {
+		found, err = c.showInvitations(ctx, found)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +214,7 @@ func conversationsOf(invitations []*pb.Invitation) (ids []string) {
 	return ids
 }
 
-// readInvitation returns the caller's invitation to one conversation, if they can accept it.
+// readInvitation returns the caller's invitation to one conversation, if that conversation would admit them.
 func (c *call) readInvitation(ctx context.Context, id []string) ([]*pb.Invitation, error) {
 	resp, err := c.Shards.Query(ctx, c.caller, id[0], &pb.Request{Op: &pb.Request_ListInvitations{ListInvitations: &pb.ListInvitations{Conversation: id[0], Limit: 1}}})
 	if err != nil && slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember, wire.CodeForbidden}, wire.CodeOf(err)) {

@@ -64,6 +64,20 @@ func listInviteLinks(c *call) query {
 	})
 }
 
+// handleListInviteLinks also marks the links of banned users as suspended.
+func handleListInviteLinks(ctx context.Context, c *call) (*pb.Response, error) {
+	resp, err := c.queryShard(ctx)
+	if err != nil {
+		return nil, err
+	}
+	links := resp.GetInviteLinks().GetLinks()
+	banned, err := c.Shards.Chat(c.caller).Banned(ctx, authorIDs(links, (*pb.InviteLink).GetBy))
+	for _, l := range links {
+		l.Suspended = l.GetSuspended() || banned[wire.UserID(l.GetBy())]
+	}
+	return resp, err
+}
+
 func revokeInviteLink(c *call) kernel.Command {
 	r := c.req.GetRevokeInviteLink()
 	conversation, link := c.Conversation(r.GetConversation()), parseLinkCode(&c.Checker, r.GetInviteCode())
@@ -104,15 +118,20 @@ func (c *call) readLink(ctx context.Context, code string) (*pb.Response, error) 
 	return c.Shards.Query(ctx, c.caller, string(link.Conversation), req)
 }
 
-// checkLinkCreator refuses a caller whom the link's creator has blocked. The conversation's shard cannot check that,
-// because blocks are stored with the users. The error is the same as for an unknown link, so that the block stays
-// private.
+// checkLinkCreator refuses a link whose creator is banned from the app, or has blocked the caller. The conversation's
+// shard cannot check that, because both are stored with the users. The error is the same as for an unknown link, so
+// that the reason stays private.
 func (c *call) checkLinkCreator(ctx context.Context, link *pb.InviteLink) error {
-	if link.GetBy() == "" || link.GetMember() || c.caller.User == "" {
+	if link.GetBy() == "" || link.GetMember() {
 		return nil
 	}
-	blockers, err := c.Shards.BlockersOf(ctx, c.caller.App, c.caller.User, []wire.UserID{wire.UserID(link.GetBy())})
-	if len(blockers) > 0 {
+	var blockers []wire.UserID
+	creator := []wire.UserID{wire.UserID(link.GetBy())}
+	banned, err := c.Shards.Chat(c.caller).Banned(ctx, creator)
+	if err == nil && c.caller.User != "" {
+		blockers, err = c.Shards.BlockersOf(ctx, c.caller.App, c.caller.User, creator)
+	}
+	if len(banned)+len(blockers) > 0 {
 		return protocol.FromRefusal(c.Op, state.ErrNoLink)
 	}
 	return err

@@ -77,14 +77,37 @@ func (c *call) use() frontend.Use {
 		use.Class = ratelimit.Transients
 		return use
 	}
-	deletes := c.req.GetReact().GetRemove() || c.req.GetPinMessage().GetUnpin()
-	use.Stores = beginsFile(c.req) || !deletes && (c.op.Rate == Sends || c.op.Rate == NewConversations || c.op.Rate == FriendRequests)
-	if c.op.Command != nil && c.op.Rate != Housekeeping && !c.req.GetCreateConversation().GetUnique() {
+	recipients := recipientsOf(c.req)
+	use.Amount, use.Stores = int64(max(1, len(recipients))), c.needsStorage()
+	if (c.op.Command != nil || c.op.Rate == FriendRequests) && c.op.Rate != Housekeeping && !c.req.GetCreateConversation().GetUnique() {
 		if token := protocol.Header(&c.caller, c.req).Token; token.N > 0 || token.Random != "" {
 			use.Key = fmt.Sprintf("%x %d %x %s", token.Instance, token.N, token.Random, laneOf(c.req))
+			if recipients != nil { // the same key with other recipients is no retry
+				use.Key += fmt.Sprintf(" %q", recipients)
+			}
 		}
 	}
 	return use
+}
+
+// recipientsOf returns the users whom an invitation or a friend request addresses. Each counts against the rate limit.
+func recipientsOf(req *pb.Request) []string {
+	if r := req.GetAddFriend(); r != nil {
+		return []string{r.GetUser()}
+	}
+	if users := req.GetInviteUsers().GetUsers(); len(users) > 0 && len(users) <= wire.MaxMembersAdded { // the handler refuses more
+		return distinct(users)
+	}
+	return nil
+}
+
+// needsStorage reports whether the request is refused above the app's storage quota. Requests that delete something
+// are not, and neither are the ways into a group.
+func (c *call) needsStorage() bool {
+	if c.req.GetReact().GetRemove() || c.req.GetPinMessage().GetUnpin() || c.req.GetInviteUsers() != nil || c.req.GetRequestJoin() != nil {
+		return false
+	}
+	return beginsFile(c.req) || c.op.Rate == Sends || c.op.Rate == NewConversations || c.op.Rate == FriendRequests
 }
 
 // laneOf returns a command's lane, which is the scope in which a client numbers and orders its commands. The lane is a

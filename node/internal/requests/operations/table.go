@@ -71,10 +71,10 @@ var table = []*Operation{
 	{Name: "set_member", Level: 8, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Command: setMember},
 	{Name: "set_role", Label: "member.set_role", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setRole},
 	{
-		Name: "request_join", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeRequestJoin), Rate: Writes,
+		Name: "request_join", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeRequestJoin), Rate: Sends,
 		Command: requestJoin, Result: requestedJoin, Handle: runScreened,
 	},
-	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Rate: Writes, Command: decideJoin},
+	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Rate: Writes, Command: decideJoin, Handle: runChecked(checkDecideJoin)},
 	{
 		Name: "list_join_requests", Response: "join_requests", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listJoinRequests, Handle: handleListJoinRequests,
@@ -84,7 +84,7 @@ var table = []*Operation{
 	// The directory, invite links and invitations.
 	{Name: "search_directory", Response: "found_groups", Level: 22, Callers: Anyone, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Directory)},
 	{Name: "create_invite_link", Response: "invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: createInviteLink, Result: createdInviteLink},
-	{Name: "list_invite_links", Response: "invite_links", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsSecrets, Query: listInviteLinks},
+	{Name: "list_invite_links", Response: "invite_links", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsSecrets, Query: listInviteLinks, Handle: inSteps(handleListInviteLinks)},
 	{Name: "revoke_invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: revokeInviteLink},
 	{
 		Name: "preview_invite_link", Response: "invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
@@ -94,12 +94,12 @@ var table = []*Operation{
 		Name: "join_by_link", Response: "joined_by_link", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeJoinByLink), Rate: Writes, Order: ByUser,
 		Handle: inSteps(joinByLink),
 	},
-	{Name: "invite_users", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: inviteUsers, Handle: handleInviteUsers},
+	{Name: "invite_users", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Sends, Command: inviteUsers, Handle: handleInviteUsers},
 	{
 		Name: "list_invitations", Response: "invitations", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listInvitations, Handle: handleListInvitations,
 	},
-	{Name: "answer_invitation", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeAnswerInvitation), Rate: Writes, Command: answerInvitation},
+	{Name: "answer_invitation", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeAnswerInvitation), Rate: Writes, Command: answerInvitation, Handle: runChecked(checkAnswerInvitation)},
 	{Name: "revoke_invitations", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: revokeInvitations},
 
 	// Moderation.

@@ -6,9 +6,11 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"encoding/json"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"google.golang.org/protobuf/proto"
 
@@ -22,20 +24,78 @@ import (
 // sortedNameBytes is how many bytes of a group's name are used for sorting. It bounds the size of the cursor.
 const sortedNameBytes = 128
 
+// maxDirectoryRounds bounds the pages that one request reads in search of a group that it may show.
+const maxDirectoryRounds = 10
+
 // DirectoryQuery searches one shard's part of the directory, which is the public list of an app's groups. It returns
 // the first page of matches.
 //
 //nolint:gochecknoglobals // a kind of query
 var DirectoryQuery = query.NewKind("directory", query.Directory, query.Proto[pb.SearchDirectory](), query.Proto[pb.FoundGroups]())
 
-// Directory handles search_directory. It merges the first page of every shard.
+// Directory handles search_directory. Leaving out the groups of banned owners can make a page short. If it empties the
+// page, Directory reads on, within its budget.
 func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, error) {
-	s, err := newDirectorySearch(req.GetSearchDirectory())
+	r, page := proto.CloneOf(req.GetSearchDirectory()), &pb.FoundGroups{}
+	for b := (budget{steps: maxDirectoryRounds}); len(page.GetConversations()) == 0 && b.step(); {
+		var err error
+		if page, err = c.directoryPage(ctx, r); err != nil {
+			return nil, err
+		}
+		if page.Conversations, err = c.withoutBannedOwners(ctx, page.GetConversations()); err != nil {
+			return nil, err
+		}
+		if r.After = page.GetNext(); r.GetAfter() == "" {
+			break
+		}
+	}
+	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: page}}, nil
+}
+
+// withoutBannedOwners drops the groups whose owner the app has banned. A group's shard cannot do that, because the ban
+// is stored with the user.
+func (c Client) withoutBannedOwners(ctx context.Context, groups []*pb.Conversation) ([]*pb.Conversation, error) {
+	var mu sync.Mutex
+	owners := make(map[string]wire.UserID, len(groups))
+	err := query.EachOf(ctx, query.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: 1}, groups, (*pb.Conversation).GetId,
+		func(ctx context.Context, one []*pb.Conversation) error {
+			owner, err := c.ownerOf(ctx, one[0])
+			mu.Lock()
+			defer mu.Unlock()
+			owners[one[0].GetId()] = owner
+			return err
+		})
+	if err != nil {
+		return nil, err
+	}
+	banned, err := c.Chat.Banned(ctx, slices.Collect(maps.Values(owners)))
+	return slices.DeleteFunc(groups, func(g *pb.Conversation) bool { return banned[owners[g.GetId()]] }), err
+}
+
+// ownerOf returns a group's owner, or "" if it has none. For a chat room or an empty group it returns the creator.
+func (c Client) ownerOf(ctx context.Context, group *pb.Conversation) (wire.UserID, error) {
+	if group.GetMemberCount() == 0 {
+		return wire.UserID(group.GetCreator()), nil
+	}
+	list := &pb.Request_ListMembers{ListMembers: &pb.ListMembers{Conversation: group.GetId(), Role: pb.Role_ROLE_OWNER, Limit: 1}}
+	resp, err := c.Chat.Host.Query(ctx, protocol.Caller{App: c.Chat.App}, group.GetId(), &pb.Request{Op: list})
+	if owners := resp.GetMembers().GetMembers(); len(owners) > 0 {
+		return wire.UserID(owners[0].GetUser()), nil
+	}
+	if unreadable(err) { // it was destroyed meanwhile
+		return "", nil
+	}
+	return "", err
+}
+
+// directoryPage merges the first page of every shard.
+func (c Client) directoryPage(ctx context.Context, r *pb.SearchDirectory) (*pb.FoundGroups, error) {
+	s, err := newDirectorySearch(r)
 	if err != nil {
 		return nil, err
 	}
 	pages, err := query.All(ctx, c.Queries, func(ctx context.Context, slot wire.Slot) (*pb.FoundGroups, error) {
-		return query.One(ctx, c.Queries, DirectoryQuery, query.Header{Slot: slot, App: c.Chat.App, User: c.Chat.User}, req.GetSearchDirectory())
+		return query.One(ctx, c.Queries, DirectoryQuery, query.Header{Slot: slot, App: c.Chat.App, User: c.Chat.User}, r)
 	})
 	if err != nil {
 		return nil, err
@@ -46,7 +106,7 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 			s.offer(s.sortKey(group.GetId(), group.GetName(), group.GetMemberCount()), func() *pb.Conversation { return group })
 		}
 	}
-	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: s.page()}}, nil
+	return s.page(), nil
 }
 
 // AnswerDirectory handles a [DirectoryQuery]. The function preview converts a conversation to the form that a

@@ -115,29 +115,35 @@ func (s *Screened) leaveOut(blockers []wire.UserID) {
 	}
 }
 
-// BlockersOf returns the subset of users who have blocked the actor. A block hides the blocker's presence from the
-// actor, so one presence query per shard rules out most users. Only the users whose presence is hidden are then queried
-// individually.
+// BlockersOf returns the subset of users who have blocked the actor.
 func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
-	if len(users) == 0 {
-		return nil, nil
-	}
+	blockers, _, err := c.BlockersAndDecliners(ctx, app, actor, users)
+	return blockers, err
+}
+
+// BlockersAndDecliners returns those of the users who have blocked the actor, and those who have recently declined an
+// invitation of the actor. A block hides the blocker's presence from the actor, so one presence query per shard rules
+// out most users. Only the users whose presence is hidden are then queried individually.
+func (c *Client) BlockersAndDecliners(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) (blockers, decliners []wire.UserID, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
-	hidden, err := query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
-		func(ctx context.Context, group []wire.UserID) (hidden []wire.UserID, _ error) {
-			persons, err := query.One(ctx, c.Queries(), chat.PersonsQuery, query.To(app, actor, group[0]), chat.PersonRequest{Persons: group})
-			for i := range persons {
-				if persons[i].Private {
-					hidden = append(hidden, persons[i].User)
-				}
-			}
-			return hidden, err
+	persons, err := query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
+		func(ctx context.Context, group []wire.UserID) ([]state.Person, error) {
+			return query.One(ctx, c.Queries(), chat.PersonsQuery, query.To(app, actor, group[0]), chat.PersonRequest{Persons: group})
 		})
-	if err != nil || len(hidden) == 0 {
-		return nil, err
+	if err != nil {
+		return nil, nil, err
 	}
-	return query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
+	var hidden []wire.UserID
+	for i := range persons {
+		if persons[i].Private {
+			hidden = append(hidden, persons[i].User)
+		}
+		if persons[i].DeclinedRecently(c.Millis()) {
+			decliners = append(decliners, persons[i].User)
+		}
+	}
+	blockers, err = query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
 		func(ctx context.Context, candidate []wire.UserID) ([]wire.UserID, error) {
 			contacts, err := query.One(ctx, c.Queries(), chat.ContactsQuery, query.To(app, candidate[0], candidate[0]), state.ContactQuery{Named: []wire.UserID{actor}})
 			if err != nil || len(contacts.Named) == 0 || !contacts.Named[0].Blocks {
@@ -145,4 +151,5 @@ func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.User
 			}
 			return candidate, nil
 		})
+	return blockers, decliners, err
 }

@@ -111,6 +111,10 @@ func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
 func (a *appLimits) refusal(u ratelimit.Use, wait time.Duration) error {
 	setting, period := u.Class.Setting(), u.Class.PeriodName()
 	a.limiter.count(setting)
+	if u.Amount > u.Limit && u.Class == ratelimit.Sends {
+		return wire.Errorf(wire.CodeLimit, "", "the request has %d recipients, and the rate limit is %d per %s (the app's setting %s): name fewer users at a time",
+			u.Amount, u.Limit, period, setting)
+	}
 	if u.Amount > u.Limit {
 		return wire.Errorf(wire.CodeLimit, "", "the request is larger than the rate limit of %d per %s: raise the app's setting %s", u.Limit, period, setting)
 	}
