@@ -116,6 +116,7 @@ var layers = map[string]int{
 	"node/internal/admin/appdelete":           16,
 	"node/internal/admin/audit":               9,
 	"node/internal/admin/backups":             16,
+	"node/internal/admin/cleanup":             17,
 	"node/internal/admin/doctor":              18,
 	"node/internal/admin/erasure":             16,
 	"node/internal/admin/export":              17,

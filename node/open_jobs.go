@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/admin/appdelete"
 	"github.com/quorate/quorate/node/internal/admin/backups"
+	"github.com/quorate/quorate/node/internal/admin/cleanup"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/shards/memberreplay"
 	"github.com/quorate/quorate/node/internal/shards/retention"
@@ -37,6 +38,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
 	n.runRetention()
 	n.parts.run("deletion of apps", n.appDeleter.Run)
+	n.parts.run("cleanups after bans", n.newCleanupRunner().Run)
 	n.runLimiter()
 	n.runScrubs()
 	n.runBackups()
@@ -73,6 +75,13 @@ func (n *Node) newDataJobs() {
 	n.eraser = erasure.NewEraser(n.table, n.planner.World, n.router, n.mux, shards.Objects())
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
+}
+
+// newCleanupRunner returns the part that removes what banned users wrote.
+func (n *Node) newCleanupRunner() *cleanup.Runner {
+	return &cleanup.Runner{
+		Table: n.table, Replicas: n.shards, Router: n.router, Shards: n.shardClient, Reports: n.host().reports(), Wall: n.env.Wall, Logger: n.env.Logger,
+	}
 }
 
 // runRetention starts the jobs that delete expired data: idle conversations, messages past their retention period, the

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -34,7 +33,7 @@ func (c *appClaimFilesCmd) Run(ctx context.Context, e *env) error {
 		return misused("this cluster will delete files in the bucket even if another cluster still serves them, and no backup has them: add --yes to confirm")
 	}
 	for _, id := range c.IDs {
-		q := nodeRequest{method: http.MethodPut, path: "/v1/apps/" + url.PathEscape(id) + "/file-owner", body: map[string]string{"bucket": c.Bucket}}
+		q := nodeRequest{method: http.MethodPut, path: "/v1/apps/" + pathSegment(id) + "/file-owner", body: map[string]string{"bucket": c.Bucket}}
 		if err := c.adminRequest(ctx, e, q, new(struct{})); err != nil {
 			return err
 		}

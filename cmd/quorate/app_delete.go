@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"time"
 
@@ -37,7 +36,7 @@ func (c *appDeleteCmd) Run(ctx context.Context, e *env) error {
 		return misused("this permanently deletes app %s with all its messages, users, objects and files: add --yes to confirm", c.ID)
 	}
 	var app node.AppInfo
-	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/apps/" + url.PathEscape(string(c.ID))}, &app); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/apps/" + pathSegment(string(c.ID))}, &app); err != nil {
 		return err
 	}
 	if !c.NoWait {

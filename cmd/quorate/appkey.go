@@ -186,5 +186,5 @@ func (c *appKeyWithdrawCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes key %s and ends the sessions that it signed in: add --yes to confirm", c.ID)
 	}
-	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
+	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/app/keys/" + pathSegment(c.ID)}, c.JSON)
 }

@@ -128,7 +128,7 @@ type verdictFlags struct {
 
 func (c *verdictFlags) decide(ctx context.Context, e *env, v moderation.Verdict) error {
 	var r moderation.Report
-	q := nodeRequest{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
+	q := nodeRequest{method: http.MethodPost, path: reportsPath + "/" + pathSegment(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
 	if err := c.adminRequest(ctx, e, q, &r); err != nil {
 		return err
 	}

@@ -42,6 +42,15 @@ type nodeRequest struct {
 	respondedBy *string // if not nil, receives the base URL of the server that responded
 }
 
+// pathSegment escapes an id for a URL's path. Unlike [url.PathEscape], it also escapes the ids "." and "..", which a
+// server would otherwise resolve as it does in a file's path.
+func pathSegment(id string) string {
+	if id == "." || id == ".." {
+		return strings.Repeat("%2E", len(id))
+	}
+	return url.PathEscape(id)
+}
+
 // isAdmin reports whether the request goes to the admin API. If a storage node answers such a request with status 403,
 // a master key does not belong to the operator app, the app whose master key administers the cluster.
 func (q nodeRequest) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -140,5 +139,5 @@ func (c *operatorKeyRevokeCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes the key %q and ends its sessions: add --yes to confirm", c.Name)
 	}
-	return c.operatorKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: operatorKeysPath + "/" + url.PathEscape(c.Name)}, c.JSON)
+	return c.operatorKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: operatorKeysPath + "/" + pathSegment(c.Name)}, c.JSON)
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"net/http"
-	"net/url"
 
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
@@ -37,7 +36,7 @@ func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
 		return misused("this deletes messages older than %s, existing and future ones: add --yes to confirm, or --dry-run to count them", c.Keep)
 	}
 	r := node.Retention{Keep: c.Keep, Now: c.Now}
-	q := nodeRequest{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}
+	q := nodeRequest{method: http.MethodPut, path: "/v1/conversations/" + pathSegment(c.ID) + "/retention", body: r}
 	if c.DryRun {
 		q.method, q.path = http.MethodPost, q.path+"/preview"
 	}

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/wire"
 )
@@ -39,11 +39,15 @@ type userBanCmd struct {
 	userFlags
 	Reason string `help:"The reason, which the user sees."`
 	For    string `help:"How long the ban lasts, such as 12h or 7d. Default: until it is lifted." placeholder:"DURATION"`
+	Remove string `help:"Also remove the messages and reactions that the user wrote in this time before the ban, such as 24h, and close the reports about them." placeholder:"DURATION"`
+	NoWait bool   `help:"With --remove, return at once instead of showing the progress."`
 }
 
 // Help returns the extended text for --help.
 func (userBanCmd) Help() string {
-	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile).\n\nExample: quorate user ban eve --for 7d --reason spam"
+	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile).\n\n" +
+		"The cluster does the work of --remove, and continues if you interrupt the command. Lifting the ban stops it. Removed messages cannot be restored.\n\n" +
+		"Example: quorate user ban eve --for 7d --reason spam --remove 24h"
 }
 
 // Run bans the user.
@@ -52,32 +56,94 @@ func (c *userBanCmd) Run(ctx context.Context, e *env) error {
 	if c.For != "" && !ok {
 		return misused("--for must be a duration of at least a second, such as 12h or 7d")
 	}
-	u, err := c.ban(ctx, e, nodeRequest{method: http.MethodPut, body: map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}})
-	if err == nil && (c.For != "" && u.Until == 0 || c.Reason != "" && u.Reason == "") {
-		return errors.New(`the node is of an earlier release, so the ban has no reason and no end: lift it with "quorate user unban"`)
+	body := map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}
+	if period, ok := parseDuration(c.Remove); ok {
+		body["remove_millis"] = period.Milliseconds()
+	} else if c.Remove != "" {
+		return misused("--remove must be a duration of at least a second, such as 24h or 7d")
 	}
-	return err
+	u, err := c.requestBan(ctx, e, nodeRequest{method: http.MethodPut, body: body})
+	if err != nil {
+		return err
+	}
+	if c.Remove != "" && u.Cleanup != nil && !c.NoWait {
+		return c.followCleanup(ctx, e, u)
+	}
+	switch err := c.printBan(e, u); {
+	case err != nil:
+		return err
+	case c.For != "" && u.Until == 0 || c.Reason != "" && u.Reason == "":
+		return errors.New(`the node is of an earlier release, so the ban has no reason and no end: lift it with "quorate user unban"`)
+	case c.Remove != "" && u.Cleanup == nil:
+		return errors.New("the node is of an earlier release, so nothing was removed: upgrade it, and repeat the command")
+	default:
+		return nil
+	}
+}
+
+// cleanupPollInterval is how often the ban command asks for the progress of a cleanup.
+const cleanupPollInterval = time.Second
+
+// followCleanup reports the progress of a ban's cleanup until it is done, and then prints the ban.
+func (c *userBanCmd) followCleanup(ctx context.Context, e *env, u node.UserInfo) error {
+	e.say("%s is banned; removing what they wrote since %s…", oneLine(c.User), formatLocalTime(time.UnixMilli(u.Cleanup.SinceMillis)))
+	for shown := describeCleanup(u); !u.Cleanup.Done; {
+		err := clock.Sleep(ctx, cleanupPollInterval)
+		if err == nil {
+			u, err = c.requestBan(ctx, e, nodeRequest{method: http.MethodGet})
+		}
+		if err != nil {
+			return fmt.Errorf("the cleanup continues in the cluster, but its progress is unknown: %w", err)
+		}
+		if u.Cleanup == nil {
+			return errors.New("the cleanup was stopped, because the ban was lifted or the user was erased")
+		}
+		if progress := describeCleanup(u); progress != shown && !u.Cleanup.Done {
+			shown = progress
+			e.say("%s", progress)
+		}
+	}
+	return c.printBan(e, u)
+}
+
+// describeCleanup returns one line about u.Cleanup, which must be set.
+func describeCleanup(u node.UserInfo) string {
+	c, stage := u.Cleanup, "cleanup running"
+	if c.Done {
+		stage = "cleanup done"
+	}
+	text := fmt.Sprintf("%s: chats %d/%d, messages removed %d, reactions removed %d, reports closed %d", stage, c.Chats, c.TotalChats, c.Messages, c.Reactions, c.Reports)
+	if c.Error != "" {
+		text += "; retrying after: " + oneLine(c.Error)
+	}
+	return text
 }
 
 type userUnbanCmd struct{ userFlags }
 
 // Run lifts the user's ban.
 func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
-	_, err := c.ban(ctx, e, nodeRequest{method: http.MethodDelete})
-	return err
+	u, err := c.requestBan(ctx, e, nodeRequest{method: http.MethodDelete})
+	if err != nil {
+		return err
+	}
+	return c.printBan(e, u)
 }
 
-// ban sets q's path to the URL path of the user's ban, and sends q. It prints whether the user is now banned.
-func (f *userFlags) ban(ctx context.Context, e *env, q nodeRequest) (u node.UserInfo, _ error) {
+// requestBan sets q's path to the URL path of the user's ban, and sends q.
+func (f *userFlags) requestBan(ctx context.Context, e *env, q nodeRequest) (u node.UserInfo, _ error) {
 	if err := wire.ValidID(f.User); err != nil {
 		return u, misused("the user's id %v", err)
 	}
-	q.path = "/v1/users/" + url.PathEscape(f.User) + "/ban"
-	if err := f.adminRequest(ctx, e, q, &u); err != nil {
-		return u, err
-	}
+	q.path = "/v1/users/" + pathSegment(f.User) + "/ban"
+	err := f.adminRequest(ctx, e, q, &u)
+	return u, err
+}
+
+// printBan prints whether the user is banned, and the progress of their cleanup.
+func (f *userFlags) printBan(e *env, u node.UserInfo) error {
 	if f.JSON {
-		return u, e.printJSON(u)
+		return e.printJSON(u)
 	}
 	state := "may sign in"
 	if u.Banned {
@@ -86,8 +152,11 @@ func (f *userFlags) ban(ctx context.Context, e *env, q nodeRequest) (u node.User
 	if u.Until != 0 {
 		state += " until " + formatLocalTime(time.UnixMilli(u.Until))
 	}
+	if u.Cleanup != nil {
+		state += "\n" + describeCleanup(u)
+	}
 	_, err := fmt.Fprintf(e.stdout, "%s %s\n", oneLine(string(u.ID)), state)
-	return u, err
+	return err
 }
 
 type userKickCmd struct {
@@ -106,7 +175,7 @@ func (c *userKickCmd) Run(ctx context.Context, e *env) error {
 		return misused("the user's id %v", err)
 	}
 	q := nodeRequest{
-		method: http.MethodPost, path: "/1.2/rtm/clients/" + url.PathEscape(c.User) + "/kick", body: map[string]string{"reason": c.Reason},
+		method: http.MethodPost, path: "/1.2/rtm/clients/" + pathSegment(c.User) + "/kick", body: map[string]string{"reason": c.Reason},
 	}
 	if err := c.adminRequest(ctx, e, q, new(struct{})); err != nil {
 		return err

@@ -84,6 +84,7 @@ func chatCommands() []kernel.Command {
 		full(&RetractConversation{}), full(&UndoImport{}), &MergeUsers{Conversation: "tea", Import: 7}, &MergeBlock{User: "ann", Import: 7},
 		&MergeConversation{ID: "tea", Base: ImportBase{Columns: []BaseColumn{{Restored: true}}}, Import: 7, Undo: *full(&[]ColumnUndo{})},
 		&ImportMessages{Conversation: "tea", Messages: []ImportedMessage{{ID: "m1"}}, Import: 7, HoldChanges: true},
+		full(&StartCleanup{}), full(&AdvanceCleanup{}), full(&CleanChat{}),
 	}
 }
 
@@ -108,6 +109,7 @@ func chatRows() []encodable {
 		&MessageMore{Carried: Carried{Traits: TraitMissed}, Missed: []wire.UserID{"bob"}}, &chatList{Totals: Totals{Threads: 1, Topics: 2}},
 		&chatNote{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}}, &ChatRow{Standing: Standing{Nested: NestedUnread{1, 2, 3, 4}}},
 		full(&undoRow{}), &blockMarker{Import: 1, Until: 2, Version: 3}, &replacedRow{Undone: []uint64{1}},
+		full(&Cleanup{}), full(&Cleaned{}),
 	}
 }
 

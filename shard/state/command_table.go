@@ -141,6 +141,11 @@ const (
 	// Search.
 	kindStoreSearchFilters kernel.Kind = 158
 
+	// Cleanups after banned users.
+	kindStartCleanup   kernel.Kind = 220
+	kindAdvanceCleanup kernel.Kind = 221
+	kindCleanChat      kernel.Kind = 222
+
 	// The audit log.
 	kindAppendAudit       kernel.Kind = 150
 	kindAppendEdgeAudit   kernel.Kind = 151
@@ -288,6 +293,11 @@ var commandTable = [...]commandSpec{
 	kindUndoImport:          {"UndoImport", 21, byNodes, empty[UndoImport]},
 
 	kindStoreSearchFilters: {"StoreSearchFilters", 20, byNodes, empty[StoreSearchFilters]},
+
+	// Cleanups after banned users.
+	kindStartCleanup:   {"StartCleanup", 23, byNodes | onFullDisk, empty[StartCleanup]},
+	kindAdvanceCleanup: {"AdvanceCleanup", 23, byNodes | onFullDisk, empty[AdvanceCleanup]},
+	kindCleanChat:      {"CleanChat", 23, byNodes | onFullDisk, empty[CleanChat]},
 
 	// The audit log.
 	kindAppendAudit:       {"AppendAudit", 14, byNodes | onFullDisk, empty[AppendAudit]},

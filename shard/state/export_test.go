@@ -16,7 +16,7 @@ import (
 // redundantRows are the only kinds that erasure changes and an export leaves out. Add one only if a user can
 // learn nothing from it that the exported rows do not say.
 var redundantRows = []string{
-	"Head", "Exception", "Recalled", "Officer", "Rank", "UnreadThread", "MembershipOrder",
+	"Head", "Exception", "Recalled", "Officer", "Rank", "UnreadThread", "MembershipOrder", "CleanupRunning",
 	"Token", "RandomToken", "UserToken", "UserRandomToken", "kernel.Outbox", "kernel.Inbox",
 }
 

@@ -13,6 +13,14 @@ func exportUser(x *exportedRow) record.Record {
 		"banned_until", record.Time(h.Ban.Until), "signed_out_everywhere", record.Time(h.ValidAfter))
 }
 
+// exportCleanup leaves out the moderator's name, and the reports of other users.
+func exportCleanup(x *exportedRow) record.Record {
+	var c Cleanup
+	x.read(&c)
+	return record.Of("cleanup", "since", record.Time(c.Since), "until", record.Time(c.Until), "done", c.Stage == CleanupDone,
+		"removed_messages", c.Messages, "removed_reactions", c.Reactions)
+}
+
 func exportProfile(x *exportedRow) record.Record {
 	var c Card
 	x.read(&c)

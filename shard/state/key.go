@@ -88,6 +88,10 @@ const (
 	tableUserCalls       byte = 0x3f // | conversation |      the user has a ringing call in the conversation
 	tableOnline          byte = 0x4f // -                     the user has a session
 
+	// Cleanups after banned users; root is the user.
+	tableCleanup        byte = 0x68 // -  the job and its progress: cleanup.go
+	tableCleanupRunning byte = 0x69 // -  the job has not finished
+
 	// Imports; root is the conversation, or for a block the user.
 	tableImportBase    byte = 0x6a // -                 the base of the three-way merge: import_base.go
 	tableReplaced      byte = 0x6b // | seq (8 bytes) |        when an imported message was replaced here

@@ -43,15 +43,20 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		conv.dropMessageUndo(t, m) // if an import has recalled it, undoing that import must no longer restore it
 		return kernel.Result{Existed: true, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Edited}
 	}
+	return conv.recall(t, m)
+}
+
+// recall empties a message that is not recalled yet, and appends the log entry about it.
+func (c *conversation) recall(t *txn, m *Message) kernel.Result {
 	if m.Counted {
-		deleteMentions(t, conv.scope, m)
+		deleteMentions(t, c.scope, m)
 	}
 	m.Recalled, m.Body, m.Push, m.Mentions, m.MentionAll = true, nil, nil, nil, false
-	stripMetadata(t, conv, m)
-	if m.Counted && conv.info.Policy.Lowered {
-		uncountUnread(t, conv.scope, m)
+	stripMetadata(t, c, m)
+	if m.Counted && c.info.Policy.Lowered {
+		uncountUnread(t, c.scope, m)
 	}
-	return conv.changeMessage(t, EntryRecalled, m)
+	return c.changeMessage(t, EntryRecalled, m)
 }
 
 func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {

@@ -15,6 +15,8 @@ type UserSummary struct {
 	Name string
 	Seen int64    // when they last went online or offline, in milliseconds; 0: never
 	Ban  *UserBan // nil: they may sign in
+
+	Cleanup *Cleanup `json:",omitempty"` // their latest, without its position; nil: none
 }
 
 func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
@@ -22,6 +24,9 @@ func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
 	u := UserSummary{ID: wire.UserID(s.Root), Name: profile.Name, Seen: max(profile.Seen, loadDevices(r, s, &head).ActiveAt)}
 	if head.bannedAt(r.Now()) {
 		u.Ban = &head.Ban
+	}
+	if u.Cleanup = loadCleanup(r, s); u.Cleanup != nil {
+		u.Cleanup.After, u.Cleanup.Pending = "", nil
 	}
 	return u
 }

@@ -59,6 +59,10 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 	}
 	s.settle()
 	s.storeDirtyChats()
+	if level >= LevelOf(kindStartCleanup) {
+		s.done("", &BanUser{User: forgotten})
+		s.done("", &StartCleanup{User: forgotten, Millis: dayMillis})
+	}
 	s.done(forgotten, &BlockConversation{User: forgotten, Conversation: "other"}) // stays in the outbox
 	return s
 }

@@ -492,6 +492,20 @@ var rowTable = [256]rowKind{
 		conversation: notOfConversation(),
 		retention:    kept("it ends with the user's last session"),
 	},
+	tableCleanup: {
+		name: "Cleanup", owner: ownerUser, restore: restoreFirst,
+		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportCleanup),
+		conversation: kept("it holds only the id, until the job has been there"),
+		retention:    kept("it ends when the ban is lifted"),
+	},
+	tableCleanupRunning: {
+		name: "CleanupRunning", owner: ownerUser, restore: restoreLast,
+		user:         userRule{owns: rootIsUser},
+		export:       redundant("it indexes cleanups"),
+		conversation: notOfConversation(),
+		retention:    kept("it ends with its job"),
+	},
 
 	// Indexes and counters of a slot.
 	tableUnique: {

@@ -195,6 +195,12 @@ func TestRestoreOfEveryTableByte(t *testing.T) {
 			}
 			continue
 		}
+		if table == tableCleanup || table == tableCleanupRunning { // no backup has these before level 23
+			if !ok || o.User == "" || (o.Pass() == 1) != (table == tableCleanup) {
+				t.Errorf("table %#x: owner %+v, %v, in pass %d; want a user's, and the marker last", table, o, ok, o.Pass())
+			}
+			continue
+		}
 		want := 1
 		switch {
 		case table == tableHead:

@@ -52,6 +52,9 @@ func tableHints() *kernel.TableHints {
 		tableWill:            listed,
 		tableRoom:            listed,
 
+		tableCleanup:        filtered,
+		tableCleanupRunning: listed,
+
 		tableTopic:         {Filter: kernel.FilterSubject},
 		tableTopicSettings: filtered,
 		tableJoinMark:      {Filter: kernel.FilterSubject},

@@ -64,6 +64,9 @@ func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
 		ban = UserBan{Since: t.Stamp, Until: c.Terms.until(t.Stamp), By: c.By, Reason: c.Terms.Reason}
 	}
 	u := t.user(h.App, c.User)
+	if c.Unban {
+		dropCleanup(t, u.scope)
+	}
 	if u.head.Banned == !c.Unban && u.head.Ban == ban {
 		return kernel.Result{Existed: true, Timestamp: t.Stamp}
 	}

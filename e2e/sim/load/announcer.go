@@ -63,10 +63,15 @@ type apiCaller struct {
 
 // post calls the server API with retries, and reports whether it succeeded.
 func (a apiCaller) post(ctx context.Context, op, body string, response any) bool {
+	return a.request(ctx, http.MethodPost, op, body, response)
+}
+
+// request is like post, for any method and any path below /v1/.
+func (a apiCaller) request(ctx context.Context, method, path, body string, response any) bool {
 	for range apiAttempts {
 		call, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout)
 		answer := &Answer{}
-		if r, err := http.NewRequestWithContext(call, http.MethodPost, "http://api/v1/"+op, strings.NewReader(body)); err == nil {
+		if r, err := http.NewRequestWithContext(call, method, "http://api/v1/"+path, strings.NewReader(body)); err == nil {
 			r.Header.Set("Idempotency-Key", "announcer") // the server combines the key with the body, so one key is enough
 			if a.user != "" {
 				r.Header.Set("X-Quorate-User", a.user)

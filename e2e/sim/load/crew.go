@@ -27,6 +27,7 @@ type Crew struct {
 	fileClients   []*fileClient
 	calls         *callWorkload
 	sharer        *sharer
+	spammer       *spammer
 	timed         *timedUser
 	loginUsers    []*loginUser
 	chats         *chatWorkload
@@ -81,6 +82,8 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	all.Go(func() { c.timed.work(ctx) })
 	all.Go(func() { c.announcer.work(ctx) })
 	all.Go(func() { newExporter(c).work(ctx) })
+	c.spammer = newSpammer(c)
+	all.Go(func() { c.spammer.work(ctx) })
 	c.fileClients = newFileClients(c)
 	for _, k := range c.fileClients {
 		all.Go(func() { k.work(ctx) })
@@ -204,6 +207,7 @@ func (c *Crew) Finish(ctx context.Context) error {
 	c.announcer.finish(ctx)
 	c.sharer.finish(ctx)
 	c.timed.finish(ctx)
+	c.spammer.finish(ctx)
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("read all: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/cleanup"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/node/internal/requests/search"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -27,7 +28,8 @@ const (
 	// and the details of bans. It also added the queries that list users and count daily messages.
 	moderationLevel = userban.DetailsLevel
 
-	maxBanSeconds = 3650 * 24 * 60 * 60
+	maxBanSeconds   = 3650 * 24 * 60 * 60
+	maxRemoveMillis = 366 * 24 * 60 * 60 * 1000
 )
 
 // Users lists an app's users, and bans them. A banned user cannot sign in.
@@ -43,11 +45,21 @@ func NewUsers(shards Proposer, queries query.Client, summary func(context.Contex
 }
 
 func toAPIUser(u state.UserSummary) adminapi.User {
-	shown := adminapi.User{UserInfo: adminapi.UserInfo{ID: u.ID, Banned: u.Ban != nil}, Name: u.Name, Seen: u.Seen}
+	shown := adminapi.User{UserInfo: adminapi.UserInfo{ID: u.ID, Banned: u.Ban != nil, Cleanup: toAPICleanup(u.Cleanup)}, Name: u.Name, Seen: u.Seen}
 	if u.Ban != nil {
 		shown.Reason, shown.Until, shown.Since, shown.By = u.Ban.Reason, u.Ban.Until, u.Ban.Since, u.Ban.By
 	}
 	return shown
+}
+
+func toAPICleanup(c *state.Cleanup) *adminapi.Cleanup {
+	if c == nil {
+		return nil
+	}
+	return &adminapi.Cleanup{
+		SinceMillis: c.Since, Done: c.Stage == state.CleanupDone, Chats: c.Chats, TotalChats: c.TotalChats,
+		Messages: c.Messages, Reactions: c.Reactions, Reports: c.Reports, Error: c.Error,
+	}
 }
 
 func (h *Users) list(rw http.ResponseWriter, r *http.Request) {
@@ -97,28 +109,24 @@ func (h *Users) get(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// ban bans a user, or replaces their ban, and closes their sessions.
+// ban bans a user, or replaces their ban, and closes their sessions. On request, it then starts a cleanup.
 func (h *Users) ban(rw http.ResponseWriter, r *http.Request) {
 	var terms adminapi.NewBan
 	user, ok := pathUser(rw, r)
-	if !ok || hasBody(r) && !readStrict(rw, r, &terms, `that may have "reason" and "seconds"`) {
+	if !ok || hasBody(r) && !readStrict(rw, r, &terms, `that may have "reason", "seconds" and "remove_millis"`) || !h.checkTerms(rw, terms) {
 		return
 	}
 	c := &state.BanUser{User: user, Terms: state.BanTerms{Millis: 1000 * terms.Seconds, Reason: terms.Reason}}
-	switch {
-	case terms.Seconds < 0 || terms.Seconds > maxBanSeconds:
-		httpjson.Error(rw, http.StatusBadRequest, errors.New(`a ban ends within 3,650 days, or when it is lifted ("seconds": 0)`))
-		return
-	case len(terms.Reason) > maxNoteBytes:
-		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("reason has %d bytes, but the limit is %d", len(terms.Reason), maxNoteBytes))
-		return
-	case cluster.Knows(h.queries.Table(), moderationLevel):
+	if cluster.Knows(h.queries.Table(), moderationLevel) {
 		c.By = audit.ActorOf(r.Context()).Name
-	case terms != adminapi.NewBan{}:
-		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
-		return
 	}
 	since, ok := h.change(rw, r, c)
+	if ok {
+		_, ok = h.change(rw, r, &state.Kick{User: user, Reason: userban.KickReason})
+	}
+	if ok && terms.RemoveMillis != nil {
+		_, ok = h.change(rw, r, &state.StartCleanup{User: user, Millis: *terms.RemoveMillis, By: c.By})
+	}
 	if !ok {
 		return
 	}
@@ -126,9 +134,29 @@ func (h *Users) ban(rw http.ResponseWriter, r *http.Request) {
 	if terms.Seconds > 0 {
 		info.Until = since + c.Terms.Millis
 	}
-	if _, ok := h.change(rw, r, &state.Kick{User: user, Reason: userban.KickReason}); ok {
-		httpjson.Write(rw, http.StatusOK, info)
+	u, err := h.summary(r.Context(), callerID(r), user)
+	info.Cleanup = toAPICleanup(u.Cleanup)
+	respondIdempotent(rw, info, err)
+}
+
+// checkTerms reports whether a ban's terms are valid, and the cluster supports them. If not, it writes the error
+// response.
+func (h *Users) checkTerms(rw http.ResponseWriter, terms adminapi.NewBan) bool {
+	var err error
+	switch remove := terms.RemoveMillis; {
+	case terms.Seconds < 0 || terms.Seconds > maxBanSeconds:
+		err = errors.New(`a ban ends within 3,650 days, or when it is lifted ("seconds": 0)`)
+	case len(terms.Reason) > maxNoteBytes:
+		err = fmt.Errorf("reason has %d bytes, but the limit is %d", len(terms.Reason), maxNoteBytes)
+	case remove == nil:
+		return terms == adminapi.NewBan{} || needLevel(rw, h.queries.Table(), moderationLevel)
+	case *remove <= 0 || *remove > maxRemoveMillis:
+		err = fmt.Errorf("remove_millis is %d, but must be from 1 to %d (366 days): leave it out to remove nothing", *remove, int64(maxRemoveMillis))
+	default:
+		return needLevel(rw, h.queries.Table(), cleanup.Level)
 	}
+	httpjson.Error(rw, http.StatusBadRequest, err)
+	return false
 }
 
 // hasBody reports whether a request has a body. It peeks at the body, because a chunked request has no Content-Length.

@@ -13,12 +13,29 @@ type UserInfo struct {
 	Banned bool        `json:"banned"`
 	Reason string      `json:"reason,omitempty"`
 	Until  int64       `json:"until,omitempty"` // Unix milliseconds; 0: until it is lifted
+
+	Cleanup *Cleanup `json:"cleanup,omitempty"` // the user's latest; lifting the ban deletes it
+}
+
+// Cleanup is the progress of the job that removes what a banned user wrote.
+type Cleanup struct {
+	SinceMillis int64  `json:"since_millis"` // the start of the period, in Unix milliseconds
+	Done        bool   `json:"done"`
+	Chats       uint64 `json:"chats"`                 // visited; a community and its topics count as one
+	TotalChats  uint64 `json:"total_chats,omitempty"` // 0 until they are counted; it can grow
+	Messages    uint64 `json:"messages"`              // removed
+	Reactions   uint64 `json:"reactions"`             // removed
+	Reports     uint64 `json:"reports"`               // closed
+	Error       string `json:"error,omitempty"`       // why the last step failed; it is being retried
 }
 
 // NewBan is the optional body of a ban.
 type NewBan struct {
 	Reason  string `json:"reason"`  // shown to the user
 	Seconds int64  `json:"seconds"` // 0: until it is lifted
+
+	// RemoveMillis starts a [Cleanup] of what the user wrote in that time before the ban.
+	RemoveMillis *int64 `json:"remove_millis,omitempty"`
 }
 
 // User describes a user, and their ban if they have one. Times are Unix milliseconds.

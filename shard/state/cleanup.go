@@ -1,0 +1,171 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// Cleanup is the job that removes what a banned user wrote. It is a row in the user's slot, and the leader of that
+// slot's shard runs it (package cleanup). A user has at most one. The row stays after the job has finished, until the
+// ban is lifted or the user is erased. Either also stops a running job.
+//
+// The leader visits the conversations in Pending with [CleanChat], lists more when none is left, and stores each step
+// with [AdvanceCleanup]. A new leader repeats the step that was not stored.
+type Cleanup struct {
+	CleanupPeriod
+	Started int64  // milliseconds since 1970; it differs for each request
+	By      string // the moderator
+	Steps   uint64 // how many steps were stored, so that none is stored twice
+
+	CleanupProgress
+}
+
+// CleanupPeriod is the time in which a user wrote what a [Cleanup] removes. Both bounds are inclusive, in milliseconds
+// since 1970.
+type CleanupPeriod struct{ Since, Until int64 }
+
+// Contains reports whether a time is in the period.
+func (p CleanupPeriod) Contains(millis int64) bool { return p.Since <= millis && millis <= p.Until }
+
+// CleanupProgress is the part of a [Cleanup] that its steps change.
+type CleanupProgress struct {
+	Stage   CleanupStage
+	After   string       `json:",omitempty"` // the last id that the stage has listed
+	Pending []ChatCursor `json:",omitempty"` // the listed conversations that are not clean yet
+
+	Chats, TotalChats            uint64
+	Messages, Reactions, Reports uint64
+	Error                        string `json:",omitempty"` // why the last step failed; empty: it succeeded
+}
+
+// CleanupStage says what a [Cleanup] does when no conversation is pending. The numbers are stored.
+type CleanupStage uint8
+
+// The stages, in their order.
+const (
+	CleanupCounts           CleanupStage = iota // counts the user's conversations
+	CleanupListsMemberships                     // lists those of which they are or were a member
+	CleanupListsRooms                           // lists the rooms that they have entered
+	CleanupListsReported                        // lists those in which a reported message is left
+	CleanupClosesReports
+	CleanupDone
+)
+
+// cleanupGraceMillis extends a cleanup's period beyond the ban. Requests that were accepted before the ban, or by a
+// node that had cached the user's status, still arrive in that time.
+const cleanupGraceMillis = 2000
+
+func (c *Cleanup) fields(f *fieldCodec) {
+	f.values(&c.Since, &c.Until, &c.Started, &c.By, &c.Steps, &c.CleanupProgress)
+}
+
+func (p *CleanupProgress) fields(f *fieldCodec) {
+	enumField(f, &p.Stage, CleanupDone+1)
+	f.values(&p.After, &p.Chats, &p.TotalChats, &p.Messages, &p.Reactions, &p.Reports, &p.Error)
+	listField(f, &p.Pending)
+}
+
+// loadCleanup returns a user's cleanup, or nil.
+func loadCleanup(r kernel.Reader, s kernel.Scope) *Cleanup {
+	var job Cleanup
+	if !loadRow(r, s.Key(nil, tableCleanup), &job) {
+		return nil
+	}
+	return &job
+}
+
+func putCleanup(t *txn, s kernel.Scope, job *Cleanup) {
+	t.Put(s.Key(nil, tableCleanup), encodeRow(job))
+	if key := s.Key(nil, tableCleanupRunning); job.Stage == CleanupDone {
+		t.Delete(key)
+	} else if t.Get(key) == nil {
+		t.Put(key, marker())
+	}
+}
+
+// dropCleanup stops a user's cleanup and deletes its record. It writes nothing if there is none.
+func dropCleanup(t *txn, s kernel.Scope) {
+	if key := s.Key(nil, tableCleanup); t.Get(key) != nil {
+		t.Delete(key)
+		t.Delete(s.Key(nil, tableCleanupRunning))
+	}
+}
+
+// StartCleanup starts a banned user's [Cleanup]. If its period overlaps that of their previous cleanup, the two are
+// merged: the job starts over with both periods, and keeps its counts of removed messages and reactions.
+type StartCleanup struct {
+	User   wire.UserID
+	Millis int64 // how far the period reaches back
+	By     string
+}
+
+func (*StartCleanup) Kind() kernel.Kind         { return kindStartCleanup }
+func (c *StartCleanup) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *StartCleanup) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *StartCleanup) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *StartCleanup) fields(f *fieldCodec)    { f.values(&c.User, &c.Millis, &c.By) }
+
+func (c *StartCleanup) apply(t *txn, h *kernel.Header) kernel.Result {
+	u := t.user(h.App, c.User)
+	switch {
+	case h.Actor != "":
+		return kernel.Refuse(kernel.Forbidden, "only the app cleans up after a user")
+	case c.Millis <= 0 || len(c.By) > wire.MaxIDBytes:
+		return kernel.Refuse(kernel.Invalid, "the period is empty, or the moderator's name is too long")
+	case !u.head.bannedAt(t.Stamp):
+		return kernel.Refuse(kernel.Conflict, "the user is not banned any more: ban them again")
+	}
+	job := &Cleanup{CleanupPeriod: CleanupPeriod{max(t.Stamp-c.Millis, 0), t.Stamp + cleanupGraceMillis}, Started: t.Stamp, By: c.By}
+	if old := loadCleanup(t, u.scope); old != nil {
+		job.Started, job.Steps = max(t.Stamp, old.Started+1), old.Steps
+		if job.Since <= old.Until {
+			job.Since, job.Until = min(job.Since, old.Since), max(job.Until, old.Until)
+			job.Messages, job.Reactions = old.Messages, old.Reactions
+		} else if old.Stage != CleanupDone { // a merged period would include time that nobody asked for
+			return kernel.Refuse(kernel.Conflict, "the cleanup of an earlier period is still running: ask again when it is done")
+		}
+	}
+	putCleanup(t, u.scope, job)
+	return kernel.Result{Timestamp: t.Stamp}
+}
+
+// AdvanceCleanup stores a step of a [Cleanup]. It is refused with [kernel.NotFound] if the job was stopped, and with
+// [kernel.Conflict] if the step is already stored. Result.Existed means that the job has started over meanwhile, so
+// that only the step's removals were counted.
+type AdvanceCleanup struct {
+	User wire.UserID
+	// Started and Steps are those of the [Cleanup] before the step.
+	Started  int64
+	Steps    uint64
+	Progress CleanupProgress // after the step
+}
+
+func (*AdvanceCleanup) Kind() kernel.Kind         { return kindAdvanceCleanup }
+func (c *AdvanceCleanup) Subject() kernel.Subject { return ofUser(c.User) }
+func (c *AdvanceCleanup) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *AdvanceCleanup) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *AdvanceCleanup) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Started, &c.Steps, &c.Progress)
+}
+
+func (c *AdvanceCleanup) apply(t *txn, h *kernel.Header) kernel.Result {
+	s := userScope(h.App, c.User)
+	job := loadCleanup(t, s)
+	switch {
+	case h.Actor != "":
+		return kernel.Refuse(kernel.Forbidden, "only the app cleans up after a user")
+	case job == nil:
+		return kernel.Refuse(kernel.NotFound, "the cleanup was stopped")
+	case job.Steps != c.Steps:
+		return kernel.Refuse(kernel.Conflict, "the step is already stored")
+	}
+	restarted := job.Started != c.Started
+	if job.Steps++; restarted {
+		job.Messages, job.Reactions = c.Progress.Messages, c.Progress.Reactions
+	} else {
+		job.CleanupProgress = c.Progress
+	}
+	putCleanup(t, s, job)
+	return kernel.Result{Existed: restarted}
+}
