@@ -74,8 +74,8 @@ type message struct {
 	Bytes       []byte          `json:"bytes,omitempty" help:"the body, if it is not UTF-8"`
 }
 
-// encode returns the request body for an entry of a conversation's log, or nil if the entry causes no event.
-func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
+// Encode returns the request body for an entry of a conversation's log, or nil if the entry causes no event.
+func Encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
 	name, _ := eventsink.TypeOf(e)
 	if name == "" {
 		return nil, nil

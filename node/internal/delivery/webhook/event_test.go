@@ -11,7 +11,7 @@ import (
 // TestRemovalByALeanCloudSDK: only the change as it was sent says what was removed.
 func TestRemovalByALeanCloudSDK(t *testing.T) {
 	e := &state.Entry{Kind: state.EntryUpdated, Changed: []byte(`{"b":2}`), Sent: []byte(`{"a":{"__op":"Delete"},"b":{"__op":"Increment","amount":1}}`)}
-	body, err := encode("app", "tea", e)
+	body, err := Encode("app", "tea", e)
 	if want := `"changed":{"a":null,"b":2}`; err != nil || !strings.Contains(string(body), want) {
 		t.Errorf("%s, %v; want %s", body, err, want)
 	}
@@ -27,10 +27,10 @@ func TestTextOfElements(t *testing.T) {
 
 func TestStreamIsAnnouncedAtItsEnd(t *testing.T) {
 	m := &state.Message{From: "bot", Body: []byte("all"), Edited: 7, More: &state.MessageMore{Carried: state.Carried{Traits: state.TraitStreamed}, StreamEnd: state.StreamStopped}}
-	if body, err := encode("app", "tea", &state.Entry{Kind: state.EntryMessage, Message: m}); body != nil || err != nil {
+	if body, err := Encode("app", "tea", &state.Entry{Kind: state.EntryMessage, Message: m}); body != nil || err != nil {
 		t.Errorf("its beginning: %s, %v", body, err)
 	}
-	body, err := encode("app", "tea", &state.Entry{Kind: state.EntryEdited, Expired: true, Actor: "ann", Stamp: 7, Message: m})
+	body, err := Encode("app", "tea", &state.Entry{Kind: state.EntryEdited, Expired: true, Actor: "ann", Stamp: 7, Message: m})
 	for _, want := range []string{`"type":"message.sent"`, `"by":"bot","message"`, `"text":"all","stream_end":"stopped"}`} {
 		if err != nil || !strings.Contains(string(body), want) {
 			t.Errorf("its end: %s, %v; want %s", body, err, want)

@@ -17,11 +17,11 @@ func TestTimedEvents(t *testing.T) {
 		`"seconds":0}`:                          {Kind: state.EntryDisappearingSet, Changed: []byte{0}},
 		`"scheduled_id":"7","failure":"no"}`:    {Kind: state.EntryScheduleFailed, Changed: []byte{1, 7, 0, 2, 'n', 'o', 1}},
 	} {
-		if body, err := encode("app", "tea", e); err != nil || !strings.Contains(string(body), want) {
+		if body, err := Encode("app", "tea", e); err != nil || !strings.Contains(string(body), want) {
 			t.Errorf("%s, %v: want %s in it", body, err, want)
 		}
 	}
-	if body, err := encode("app", "tea", &state.Entry{Kind: state.EntryOwnVote, Actor: "ann", Message: m}); body != nil || err != nil {
+	if body, err := Encode("app", "tea", &state.Entry{Kind: state.EntryOwnVote, Actor: "ann", Message: m}); body != nil || err != nil {
 		t.Errorf("an anonymous vote is delivered: %s, %v", body, err)
 	}
 }

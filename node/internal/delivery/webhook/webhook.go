@@ -62,7 +62,7 @@ func (w *Webhook) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 		if !w.wants(e) {
 			continue
 		}
-		body, err := encode(app, id, e)
+		body, err := Encode(app, id, e)
 		if err != nil {
 			return i, err
 		}

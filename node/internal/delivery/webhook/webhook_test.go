@@ -47,7 +47,7 @@ func entries() []*state.Entry {
 func TestForms(t *testing.T) {
 	var b strings.Builder
 	for _, e := range entries() {
-		body, err := encode("app", "tea", e)
+		body, err := Encode("app", "tea", e)
 		if err != nil {
 			t.Fatal(err)
 		}
