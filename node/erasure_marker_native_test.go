@@ -266,8 +266,9 @@ func setMarker(m protoreflect.Message, path []protoreflect.FieldDescriptor, mark
 		} else {
 			inner = m.Mutable(field).Message()
 		}
+		_, whole := inner.Interface().(*pb.SendMessage) // its strings are optional, and some exclude each other
 		for _, other := range textFields(inner.Descriptor()) {
-			if len(path) == 2 && len(other) == 1 && other[0].Kind() == protoreflect.StringKind {
+			if !whole && len(path) == 2 && len(other) == 1 && other[0].Kind() == protoreflect.StringKind && !inner.Has(other[0]) {
 				setMarker(inner, other, "filler")
 			}
 		}
