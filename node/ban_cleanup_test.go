@@ -102,11 +102,24 @@ func TestBanCleansUpEverywhere(t *testing.T) {
 		}
 
 		s.wantStatus(200, "PUT /v1/users/eve/ban", removeAnHour, key)
-		s.says("5/5 8 2 8", s.awaitCleanup("eve"))
+		s.says("6/6 8 2 8", s.awaitCleanup("eve"))
 		s.says("[hello]", ann.visible(tea))
 		if log := s.web(s.nodes[0], http.MethodGet, "/v1/audit", "", testMaster).Body.String(); !strings.Contains(log, "remove_millis=3600000") {
 			t.Errorf("the audit log lacks the period: %s", log)
 		}
+	})
+}
+
+func TestBanCleansUpARoomAfterItsReportIsDecided(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, eve := s.user("ann"), s.user("eve")
+		lobby := ann.group("lobby", client.Live) // eve never enters it
+		eve.say(lobby, "spam")
+		s.says("ok", s.outcomeFor("ann", "report", `{"conversation":"lobby","id":%q}`, eve.say(lobby, "more spam").ID))
+		report := mustWeb[adminapi.ReportList](s.testCluster, s.nodes[0], "GET /v1/app/reports", "", testMaster).Reports[0]
+		s.wantStatus(200, "POST /v1/app/reports/"+report.ID, `{"verdict":"remove","by":"mia"}`, testMaster)
+		s.wantStatus(200, "PUT /v1/users/eve/ban", removeAnHour, testMaster)
+		s.says("1/1 1 0 0 []", s.awaitCleanup("eve"), ann.visible(lobby))
 	})
 }
 

@@ -122,7 +122,7 @@ type verdictFlags struct {
 	Report string `arg:"" help:"The report's id."`
 	By     string `help:"The moderator's name, stored with the decision." env:"USER" required:""`
 	Note   string `help:"A note to store with the decision."`
-	All    bool   `help:"Also decide the other reports of the same message or user."`
+	All    bool   `help:"Also decide the other reports of the same message, user or group."`
 	JSON   bool   `name:"json" help:"Print JSON."`
 }
 
@@ -147,7 +147,7 @@ func verdictText(r *moderation.Report, v moderation.Verdict) string {
 	case r.User != nil:
 		return fmt.Sprintf("the report of %s was dismissed", who)
 	case r.Group != nil && v == moderation.Remove:
-		return fmt.Sprintf("the group %s has lost its name and avatar, and is not in the directory", oneLine(string(r.Conversation)))
+		return fmt.Sprintf("the group %s has lost its name, avatar, description and announcement, and is not in the directory", oneLine(string(r.Conversation)))
 	case r.Group != nil:
 		return fmt.Sprintf("the report of the group %s was dismissed", oneLine(string(r.Conversation)))
 	case v == moderation.Remove:

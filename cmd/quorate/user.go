@@ -22,6 +22,7 @@ type userCmd struct {
 	SignOut  userSignOutCmd  `cmd:"" help:"Sign a user out on one device, or on all others."`
 	Ban      userBanCmd      `cmd:"" help:"End a user's sessions and refuse new ones."`
 	Unban    userUnbanCmd    `cmd:"" help:"Allow a banned user to sign in again."`
+	Reset    userResetCmd    `cmd:"" help:"Empty a user's name, avatar or status."`
 	Kick     userKickCmd     `cmd:"" help:"End a user's sessions. They can sign in again."`
 	Online   userOnlineCmd   `cmd:"" help:"Show which of the given users are online."`
 	Export   userExportCmd   `cmd:"" help:"Write all that is stored about a user, with their files, to a ZIP archive."`
@@ -157,6 +158,40 @@ func (f *userFlags) printBan(e *env, u node.UserInfo) error {
 	}
 	_, err := fmt.Fprintf(e.stdout, "%s %s\n", oneLine(string(u.ID)), state)
 	return err
+}
+
+type userResetCmd struct {
+	userFlags
+	Name   bool `help:"Empty their name, also on their earlier messages."`
+	Avatar bool `help:"Empty their avatar, also on their earlier messages."`
+	Status bool `help:"Empty their status."`
+}
+
+// Help returns the extended text for --help.
+func (userResetCmd) Help() string {
+	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile). The user can choose new ones.\n\nExample: quorate user reset eve --name --avatar"
+}
+
+// Run resets the user's profile.
+func (c *userResetCmd) Run(ctx context.Context, e *env) error {
+	if err := wire.ValidID(c.User); err != nil {
+		return misused("the user's id %v", err)
+	}
+	if !c.Name && !c.Avatar && !c.Status {
+		return misused("nothing to reset: give --name, --avatar or --status")
+	}
+	q := nodeRequest{
+		method: http.MethodPost, path: "/v1/users/" + pathSegment(c.User) + "/reset", body: map[string]bool{"name": c.Name, "avatar": c.Avatar, "status": c.Status},
+	}
+	var user map[string]any
+	if err := c.adminRequest(ctx, e, q, &user); err != nil {
+		return err
+	}
+	if c.JSON {
+		return e.printJSON(user)
+	}
+	e.say("the profile of %s is reset", oneLine(c.User))
+	return nil
 }
 
 type userKickCmd struct {

@@ -42,3 +42,23 @@ func TestBanFollowsItsCleanup(t *testing.T) {
 		}
 	}
 }
+
+func TestUserReset(t *testing.T) {
+	var got string
+	server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		got = r.Method + " " + r.URL.Path + " " + strings.TrimSpace(string(body))
+		_, _ = io.WriteString(rw, `{"id":"eve"}`)
+	}))
+	defer server.Close()
+	for name, value := range map[string]string{"QUORATE_PROFILE": t.TempDir() + "/none.json", "QUORATE_SERVER": server.URL, "QUORATE_APP": "app", "QUORATE_MASTER_KEY": "m"} {
+		t.Setenv(name, value)
+	}
+	if code, _, errs := try(t, "user", "reset", "eve"); code == 0 || got != "" || !strings.Contains(errs, "nothing to reset") {
+		t.Errorf("without a flag it exits with %d, sends %q and prints %q", code, got, errs)
+	}
+	want := `POST /v1/users/eve/reset {"avatar":false,"name":true,"status":true}`
+	if code, _, errs := try(t, "user", "reset", "eve", "--name", "--status"); code != 0 || got != want {
+		t.Errorf("it exits with %d, prints %q and sends %q, want %q", code, errs, got, want)
+	}
+}

@@ -84,7 +84,7 @@ func chatCommands() []kernel.Command {
 		full(&RetractConversation{}), full(&UndoImport{}), &MergeUsers{Conversation: "tea", Import: 7}, &MergeBlock{User: "ann", Import: 7},
 		&MergeConversation{ID: "tea", Base: ImportBase{Columns: []BaseColumn{{Restored: true}}}, Import: 7, Undo: *full(&[]ColumnUndo{})},
 		&ImportMessages{Conversation: "tea", Messages: []ImportedMessage{{ID: "m1"}}, Import: 7, HoldChanges: true},
-		full(&StartCleanup{}), full(&AdvanceCleanup{}), full(&CleanChat{}),
+		full(&StartCleanup{}), full(&AdvanceCleanup{}), full(&CleanChat{}), full(&ResetProfile{}),
 	}
 }
 

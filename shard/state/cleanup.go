@@ -10,6 +10,8 @@ import (
 // slot's shard runs it (package cleanup). A user has at most one. The row stays after the job has finished, until the
 // ban is lifted or the user is erased. Either also stops a running job.
 //
+// [ResetProfile] starts the same job with Face set. That job has a row of its own, which a ban and its end leave alone.
+//
 // The leader visits the conversations in Pending with [CleanChat], lists more when none is left, and stores each step
 // with [AdvanceCleanup]. A new leader repeats the step that was not stored.
 type Cleanup struct {
@@ -17,6 +19,8 @@ type Cleanup struct {
 	Started int64  // milliseconds since 1970; it differs for each request
 	By      string // the moderator
 	Steps   uint64 // how many steps were stored, so that none is stored twice
+
+	Face FaceParts `json:",omitzero"` // if set, the job keeps the messages, and removes only these parts from them
 
 	CleanupProgress
 }
@@ -47,7 +51,7 @@ const (
 	CleanupCounts           CleanupStage = iota // counts the user's conversations
 	CleanupListsMemberships                     // lists those of which they are or were a member
 	CleanupListsRooms                           // lists the rooms that they have entered
-	CleanupListsReported                        // lists those in which a reported message is left
+	CleanupListsReported                        // lists the others in which they have a reported message
 	CleanupClosesReports
 	CleanupDone
 )
@@ -57,7 +61,7 @@ const (
 const cleanupGraceMillis = 2000
 
 func (c *Cleanup) fields(f *fieldCodec) {
-	f.values(&c.Since, &c.Until, &c.Started, &c.By, &c.Steps, &c.CleanupProgress)
+	f.values(&c.Since, &c.Until, &c.Started, &c.By, &c.Steps, &c.Face, &c.CleanupProgress)
 }
 
 func (p *CleanupProgress) fields(f *fieldCodec) {
@@ -66,29 +70,50 @@ func (p *CleanupProgress) fields(f *fieldCodec) {
 	listField(f, &p.Pending)
 }
 
+// cleanupCause tells a user's two cleanups apart. It is the last byte of their keys.
+type cleanupCause byte
+
+const (
+	afterBan cleanupCause = iota
+	afterReset
+)
+
+func (c cleanupCause) key(s kernel.Scope, table byte) []byte {
+	return append(s.Key(nil, table), byte(c))
+}
+
+// cause returns the cause of the cleanup that removes p.
+func (p FaceParts) cause() cleanupCause {
+	if p.Any() {
+		return afterReset
+	}
+	return afterBan
+}
+
 // loadCleanup returns a user's cleanup, or nil.
-func loadCleanup(r kernel.Reader, s kernel.Scope) *Cleanup {
+func loadCleanup(r kernel.Reader, s kernel.Scope, cause cleanupCause) *Cleanup {
 	var job Cleanup
-	if !loadRow(r, s.Key(nil, tableCleanup), &job) {
+	if !loadRow(r, cause.key(s, tableCleanup), &job) {
 		return nil
 	}
 	return &job
 }
 
 func putCleanup(t *txn, s kernel.Scope, job *Cleanup) {
-	t.Put(s.Key(nil, tableCleanup), encodeRow(job))
-	if key := s.Key(nil, tableCleanupRunning); job.Stage == CleanupDone {
+	cause := job.Face.cause()
+	t.Put(cause.key(s, tableCleanup), encodeRow(job))
+	if key := cause.key(s, tableCleanupRunning); job.Stage == CleanupDone {
 		t.Delete(key)
 	} else if t.Get(key) == nil {
 		t.Put(key, marker())
 	}
 }
 
-// dropCleanup stops a user's cleanup and deletes its record. It writes nothing if there is none.
+// dropCleanup stops the cleanup of a user's ban, and deletes its record. It writes nothing if there is none.
 func dropCleanup(t *txn, s kernel.Scope) {
-	if key := s.Key(nil, tableCleanup); t.Get(key) != nil {
+	if key := afterBan.key(s, tableCleanup); t.Get(key) != nil {
 		t.Delete(key)
-		t.Delete(s.Key(nil, tableCleanupRunning))
+		t.Delete(afterBan.key(s, tableCleanupRunning))
 	}
 }
 
@@ -117,13 +142,13 @@ func (c *StartCleanup) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Conflict, "the user is not banned any more: ban them again")
 	}
 	job := &Cleanup{CleanupPeriod: CleanupPeriod{max(t.Stamp-c.Millis, 0), t.Stamp + cleanupGraceMillis}, Started: t.Stamp, By: c.By}
-	if old := loadCleanup(t, u.scope); old != nil {
+	if old := loadCleanup(t, u.scope, afterBan); old != nil {
 		job.Started, job.Steps = max(t.Stamp, old.Started+1), old.Steps
 		if job.Since <= old.Until {
 			job.Since, job.Until = min(job.Since, old.Since), max(job.Until, old.Until)
 			job.Messages, job.Reactions = old.Messages, old.Reactions
 		} else if old.Stage != CleanupDone { // a merged period would include time that nobody asked for
-			return kernel.Refuse(kernel.Conflict, "the cleanup of an earlier period is still running: ask again when it is done")
+			return kernel.Refuse(kernel.Conflict, "the user is banned, but the cleanup of an earlier period is still running: ask again when it is done")
 		}
 	}
 	putCleanup(t, u.scope, job)
@@ -135,7 +160,8 @@ func (c *StartCleanup) apply(t *txn, h *kernel.Header) kernel.Result {
 // that only the step's removals were counted.
 type AdvanceCleanup struct {
 	User wire.UserID
-	// Started and Steps are those of the [Cleanup] before the step.
+	// Face, Started and Steps are those of the [Cleanup] before the step.
+	Face     FaceParts `json:",omitzero"`
 	Started  int64
 	Steps    uint64
 	Progress CleanupProgress // after the step
@@ -146,12 +172,12 @@ func (c *AdvanceCleanup) Subject() kernel.Subject { return ofUser(c.User) }
 func (c *AdvanceCleanup) Append(b []byte) []byte  { return appendFields(b, c) }
 func (c *AdvanceCleanup) Decode(in *bin.Reader)   { readFields(in, c) }
 func (c *AdvanceCleanup) fields(f *fieldCodec) {
-	f.values(&c.User, &c.Started, &c.Steps, &c.Progress)
+	f.values(&c.User, &c.Face, &c.Started, &c.Steps, &c.Progress)
 }
 
 func (c *AdvanceCleanup) apply(t *txn, h *kernel.Header) kernel.Result {
 	s := userScope(h.App, c.User)
-	job := loadCleanup(t, s)
+	job := loadCleanup(t, s, c.Face.cause())
 	switch {
 	case h.Actor != "":
 		return kernel.Refuse(kernel.Forbidden, "only the app cleans up after a user")

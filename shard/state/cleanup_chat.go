@@ -33,10 +33,13 @@ func (c *ChatCursor) fields(f *fieldCodec) { f.values(&c.Conversation, &c.Topic,
 //
 // There is no index of a user's messages, which would cost every send a row. The command reads the messages, and then
 // the log for edits and reactions, from the newest back to the start of the period. Older history is never read.
+//
+// With Face, the command only removes those parts from the messages that the user sent in the period.
 type CleanChat struct {
 	ChatCursor
 	User wire.UserID
 	CleanupPeriod
+	Face FaceParts `json:",omitzero"`
 }
 
 // Cleaned is what a [CleanChat] has removed, and where the next one continues.
@@ -57,7 +60,9 @@ func (*CleanChat) Kind() kernel.Kind         { return kindCleanChat }
 func (c *CleanChat) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 func (c *CleanChat) Append(b []byte) []byte  { return appendFields(b, c) }
 func (c *CleanChat) Decode(in *bin.Reader)   { readFields(in, c) }
-func (c *CleanChat) fields(f *fieldCodec)    { f.values(&c.ChatCursor, &c.User, &c.Since, &c.Until) }
+func (c *CleanChat) fields(f *fieldCodec) {
+	f.values(&c.ChatCursor, &c.User, &c.Since, &c.Until, &c.Face)
+}
 
 func (c *CleanChat) apply(t *txn, h *kernel.Header) kernel.Result {
 	root := t.conversation(t.Scope)
@@ -69,7 +74,7 @@ func (c *CleanChat) apply(t *txn, h *kernel.Header) kernel.Result {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
 	}
-	w := &chatCleaner{t: t, user: c.User, period: c.CleanupPeriod, budget: cleanChatBudget, Cleaned: Cleaned{Next: c.ChatCursor}}
+	w := &chatCleaner{t: t, user: c.User, period: c.CleanupPeriod, face: c.Face, budget: cleanChatBudget, Cleaned: Cleaned{Next: c.ChatCursor}}
 	more := true
 	for more && w.budget > 0 {
 		conv := root
@@ -102,14 +107,20 @@ type chatCleaner struct {
 	t      *txn
 	user   wire.UserID
 	period CleanupPeriod
+	face   FaceParts
 	budget int
 }
 
 // clean continues in one conversation, and reports whether it has finished there.
 func (w *chatCleaner) clean(c *conversation) bool {
 	if w.Next.Offset == 0 {
-		w.cancelScheduled(c)
 		w.Next.Seq, w.Next.Offset = c.head.seq, c.head.offset
+		if !w.face.Any() { // a scheduled message gets its face when it is sent
+			w.cancelScheduled(c)
+		}
+	}
+	if w.face.Any() {
+		return w.cleanFaces(c)
 	}
 	return w.cleanMessages(c) && (c.info.Patched < w.period.Since || w.cleanLog(c))
 }
@@ -142,22 +153,40 @@ func (w *chatCleaner) scanBack(c *conversation, table byte, next *uint64, read f
 	return complete
 }
 
-// cleanMessages recalls the messages that the user sent in the period. When it has finished, Next.Seq is at the last
-// message before the period, or at the oldest message.
-func (w *chatCleaner) cleanMessages(c *conversation) bool {
-	var found []wire.Seq
-	complete := w.scanBack(c, tableMessage, (*uint64)(&w.Next.Seq), func(n uint64, value []byte) bool {
+// findMessages returns the messages that the user sent in the period, and that match. When the scan is complete,
+// Next.Seq is at the last message before the period, or at the oldest message.
+func (w *chatCleaner) findMessages(c *conversation, matches func(*Message) bool) (found []wire.Seq, complete bool) {
+	complete = w.scanBack(c, tableMessage, (*uint64)(&w.Next.Seq), func(n uint64, value []byte) bool {
 		m, err := decodeWithoutBody(c.id(), wire.Seq(n), value)
 		if w.t.Fail(err); err != nil || m.Timestamp < w.period.Since { // timestamps never decrease
 			return false
 		}
-		if m.From == w.user && w.period.Contains(m.ShownTime()) && !m.Recalled && !m.Deleted {
+		if m.From == w.user && w.period.Contains(m.ShownTime()) && matches(m) {
 			found, w.budget = append(found, m.Seq), w.budget-cleanChangeCost
 		}
 		return true
 	})
+	return found, complete
+}
+
+func (w *chatCleaner) cleanMessages(c *conversation) bool {
+	found, complete := w.findMessages(c, func(m *Message) bool { return !m.Recalled && !m.Deleted })
 	for _, seq := range found {
 		w.recall(c, w.load(c, seq))
+	}
+	return complete
+}
+
+// cleanFaces includes recalled messages, which still show who sent them.
+func (w *chatCleaner) cleanFaces(c *conversation) bool {
+	found, complete := w.findMessages(c, func(m *Message) bool { return m.More != nil && w.face.removedFrom(m.More.Face) != m.More.Face })
+	for _, seq := range found {
+		if m := loadMessage(w.t, c.scope, seq); m != nil {
+			more := m.changeMore()
+			more.Face = w.face.removedFrom(more.Face)
+			c.writeMessage(w.t, m)
+			w.Messages++
+		}
 	}
 	return complete
 }

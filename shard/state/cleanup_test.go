@@ -135,7 +135,7 @@ func TestCleanupLifeCycle(t *testing.T) {
 	began := w.stamp
 	start := func(millis int64) *StartCleanup { return &StartCleanup{User: "eve", Millis: millis, By: "mia"} }
 	advance := func(started int64, steps uint64, stage CleanupStage, messages uint64) *AdvanceCleanup {
-		return &AdvanceCleanup{"eve", began + started, steps, CleanupProgress{Stage: stage, Messages: messages}}
+		return &AdvanceCleanup{"eve", FaceParts{}, began + started, steps, CleanupProgress{Stage: stage, Messages: messages}}
 	}
 	for i, step := range []struct {
 		at      int64

@@ -145,6 +145,7 @@ const (
 	kindStartCleanup   kernel.Kind = 220
 	kindAdvanceCleanup kernel.Kind = 221
 	kindCleanChat      kernel.Kind = 222
+	kindResetProfile   kernel.Kind = 223
 
 	// The audit log.
 	kindAppendAudit       kernel.Kind = 150
@@ -298,6 +299,7 @@ var commandTable = [...]commandSpec{
 	kindStartCleanup:   {"StartCleanup", 23, byNodes | onFullDisk, empty[StartCleanup]},
 	kindAdvanceCleanup: {"AdvanceCleanup", 23, byNodes | onFullDisk, empty[AdvanceCleanup]},
 	kindCleanChat:      {"CleanChat", 23, byNodes | onFullDisk, empty[CleanChat]},
+	kindResetProfile:   {"ResetProfile", 23, byNodes | onFullDisk, empty[ResetProfile]},
 
 	// The audit log.
 	kindAppendAudit:       {"AppendAudit", 14, byNodes | onFullDisk, empty[AppendAudit]},

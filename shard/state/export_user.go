@@ -16,7 +16,9 @@ func exportUser(x *exportedRow) record.Record {
 // exportCleanup leaves out the moderator's name, and the reports of other users.
 func exportCleanup(x *exportedRow) record.Record {
 	var c Cleanup
-	x.read(&c)
+	if x.read(&c); c.Face.Any() {
+		return record.Of("profile_reset", "time", record.Time(c.Started), "name", c.Face.Name, "avatar", c.Face.Avatar, "done", c.Stage == CleanupDone)
+	}
 	return record.Of("cleanup", "since", record.Time(c.Since), "until", record.Time(c.Until), "done", c.Stage == CleanupDone,
 		"removed_messages", c.Messages, "removed_reactions", c.Reactions)
 }

@@ -48,7 +48,7 @@ func (s People) RunningCleanups(cursor []byte, limit int) (page []RunningCleanup
 		if v.Fail(err); err != nil {
 			break
 		}
-		if job := loadCleanup(v, scope); job != nil {
+		if job := loadCleanup(v, scope, cleanupCause(key[len(key)-1])); job != nil {
 			page = append(page, runningCleanup(v, scope, job))
 		}
 	}

@@ -16,7 +16,7 @@ type UserSummary struct {
 	Seen int64    // when they last went online or offline, in milliseconds; 0: never
 	Ban  *UserBan // nil: they may sign in
 
-	Cleanup *Cleanup `json:",omitempty"` // their latest, without its position; nil: none
+	Cleanup *Cleanup `json:",omitempty"` // that of their latest ban, without its position; nil: none
 }
 
 func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
@@ -25,7 +25,7 @@ func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
 	if head.bannedAt(r.Now()) {
 		u.Ban = &head.Ban
 	}
-	if u.Cleanup = loadCleanup(r, s); u.Cleanup != nil {
+	if u.Cleanup = loadCleanup(r, s, afterBan); u.Cleanup != nil {
 		u.Cleanup.After, u.Cleanup.Pending = "", nil
 	}
 	return u

@@ -497,7 +497,7 @@ var rowTable = [256]rowKind{
 		user:         userRule{owns: rootIsUser},
 		export:       exported(sectionProfile, exportCleanup),
 		conversation: kept("it holds only the id, until the job has been there"),
-		retention:    kept("it ends when the ban is lifted"),
+		retention:    kept("a user has at most two, and that of a ban ends when the ban is lifted"),
 	},
 	tableCleanupRunning: {
 		name: "CleanupRunning", owner: ownerUser, restore: restoreLast,

@@ -156,6 +156,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /v1/users/{user}", Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Users.get},
 		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Describe: fields("seconds", "remove_millis"), Handle: h.Users.ban},
 		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Handle: h.Users.unban},
+		{Pattern: "POST /v1/users/{user}/reset", Access: MasterKey, Moderators: true, Describe: fields("name", "avatar", "status"), Handle: h.Users.reset},
 		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Describe: fields("keep", "now"), Handle: h.Retention.set, AfterUpgrade: true},
 		{Pattern: "POST /v1/conversations/{id}/retention/preview", Access: MasterKey, Effect: audit.Reads, Handle: h.Retention.preview},
 		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Users.get},

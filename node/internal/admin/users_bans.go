@@ -177,6 +177,25 @@ func (h *Users) unban(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// reset empties a user's name, avatar or status.
+func (h *Users) reset(rw http.ResponseWriter, r *http.Request) {
+	var parts adminapi.ProfileReset
+	user, ok := pathUser(rw, r)
+	if !ok || !readStrict(rw, r, &parts, `that may have "name", "avatar" and "status"`) {
+		return
+	}
+	if parts == (adminapi.ProfileReset{}) {
+		httpjson.Error(rw, http.StatusBadRequest, errors.New(`nothing to reset: set "name", "avatar" or "status" to true`))
+		return
+	}
+	if !needLevel(rw, h.queries.Table(), cleanup.Level) {
+		return
+	}
+	if _, ok := h.change(rw, r, &state.ResetProfile{User: user, Face: state.FaceParts{Name: parts.Name, Avatar: parts.Avatar}, Status: parts.Status}); ok {
+		h.get(rw, r)
+	}
+}
+
 // change proposes a command to its shard, and returns the timestamp at which it was applied. On failure, it writes the
 // error response.
 func (h *Users) change(rw http.ResponseWriter, r *http.Request, c kernel.Command) (millis int64, ok bool) {
@@ -185,6 +204,8 @@ func (h *Users) change(rw http.ResponseWriter, r *http.Request, c kernel.Command
 	switch result, err := h.shards.Change(ctx, kernel.Header{App: callerID(r)}, c); {
 	case err != nil:
 		httpjson.Error(rw, http.StatusServiceUnavailable, err)
+	case result.Refusal == kernel.NotFound:
+		httpjson.Error(rw, http.StatusNotFound, &kernel.RefusedError{Refusal: result.Refusal, Text: result.Text})
 	case result.Refusal != kernel.None:
 		httpjson.Error(rw, http.StatusConflict, &kernel.RefusedError{Refusal: result.Refusal, Text: result.Text})
 	default:

@@ -38,6 +38,13 @@ type NewBan struct {
 	RemoveMillis *int64 `json:"remove_millis,omitempty"`
 }
 
+// ProfileReset says which parts of a user's profile to empty.
+type ProfileReset struct {
+	Name   bool `json:"name"`
+	Avatar bool `json:"avatar"`
+	Status bool `json:"status"`
+}
+
 // User describes a user, and their ban if they have one. Times are Unix milliseconds.
 type User struct {
 	UserInfo

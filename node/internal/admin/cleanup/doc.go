@@ -1,4 +1,5 @@
-// Package cleanup removes what a banned user wrote, and closes the reports about it.
+// Package cleanup removes what a banned user wrote, and closes the reports about it. It also removes a name or
+// avatar that a moderator has reset from the user's messages.
 //
 // A job is a [state.Cleanup] in the user's slot. The [Runner] on the leader of that slot's shard advances it in steps,
 // and stores each one.

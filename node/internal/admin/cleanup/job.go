@@ -69,14 +69,25 @@ func (j *job) step(ctx context.Context) error {
 // count counts the user's conversations. It also queues the app's announcements, to which users react without being
 // members.
 func (j *job) count() error {
+	chats, err := j.ownChats()
+	if err != nil {
+		return err
+	}
+	if j.TotalChats = uint64(len(chats)); !j.Face.Any() {
+		j.Pending = []state.ChatCursor{{Conversation: state.BroadcastLog}}
+	}
+	j.nextStage()
+	return nil
+}
+
+// ownChats returns the conversations that the user's own rows name.
+func (j *job) ownChats() ([]wire.ConversationID, error) {
 	joined, err := j.replica.State.People.EverJoined(j.App, j.User, "", math.MaxInt)
 	rooms, roomsErr := j.replica.State.People.EnteredRooms(j.App, j.User)
 	if err = cmp.Or(err, roomsErr); err != nil {
-		return fmt.Errorf("count the user's chats: %w", err)
+		return nil, fmt.Errorf("list the user's chats: %w", err)
 	}
-	j.TotalChats, j.Pending = uint64(len(joined)+len(rooms)), []state.ChatCursor{{Conversation: state.BroadcastLog}}
-	j.nextStage()
-	return nil
+	return append(joined, rooms...), nil
 }
 
 // enqueue makes a page of conversations pending, unless listing them has failed with err.
@@ -93,7 +104,12 @@ func (j *job) enqueue(page []wire.ConversationID, err error) error {
 	return nil
 }
 
-func (j *job) nextStage() { j.Stage, j.After = j.Stage+1, "" }
+// nextStage ends a stage. The job of a reset leaves reports to the moderator.
+func (j *job) nextStage() {
+	if j.Stage, j.After = j.Stage+1, ""; j.Face.Any() && j.Stage == state.CleanupClosesReports {
+		j.Stage = state.CleanupDone
+	}
+}
 
 // cleanPending proposes one command for each of the first pending conversations. One that fails moves to the end of the
 // list, so that a shard without a leader does not hold up the others.
@@ -123,9 +139,9 @@ func (j *job) cleanPending(ctx context.Context) error {
 func (j *job) clean(ctx context.Context, at state.ChatCursor) (_ state.Cleaned, more bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
-	key := sha256.Sum256(fmt.Appendf(nil, "cleanup %q %d %q %d %d", j.User, j.Started, at.Topic, at.Seq, at.Offset))
+	key := sha256.Sum256(fmt.Appendf(nil, "cleanup %q %v %d %q %d %d", j.User, j.Face, j.Started, at.Topic, at.Seq, at.Offset))
 	h := kernel.Header{App: j.App, Token: kernel.Token{Random: string(key[:16])}}
-	result, err := propose.As(ctx, j.router, h, jobQueue, &state.CleanChat{ChatCursor: at, User: j.User, CleanupPeriod: j.Reach})
+	result, err := propose.As(ctx, j.router, h, jobQueue, &state.CleanChat{ChatCursor: at, User: j.User, CleanupPeriod: j.Reach, Face: j.Face})
 	if result.Refusal == kernel.NotFound || result.Refusal == kernel.Gone {
 		return state.Cleaned{}, false, nil
 	}

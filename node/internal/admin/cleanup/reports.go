@@ -1,6 +1,7 @@
 package cleanup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,26 +23,31 @@ const (
 	decisionNote = "closed by a ban's cleanup"
 )
 
-// listReported queues the conversations in which a reported message of the period is left. Those are conversations in
-// which the user wrote without joining or entering.
+// listReported queues the conversations in which the user has a reported message of the period, and wrote without
+// joining or entering. A decided report counts too: a moderator removes one message, and then bans its sender.
 func (j *job) listReported(ctx context.Context) error {
 	page, err := j.reports.About(ctx, j.App, j.User, j.After, reportPage)
 	if err != nil {
 		return fmt.Errorf("list the reports: %w", err)
 	}
+	visited, err := j.ownChats()
+	if err != nil {
+		return err
+	}
 	left := make([]wire.ConversationID, len(page))
-	err = inParallel(page, func(i int, r *moderation.Report) error {
-		if r.Decision != nil || r.Message.ID == "" {
+	err = inParallel(page, func(i int, r *moderation.Report) (err error) {
+		id := cmp.Or(r.Conversation.Community(), r.Conversation)
+		if r.Message.ID == "" || slices.Contains(visited, id) {
 			return nil
 		}
-		m, err := j.message(ctx, r)
-		if m != nil && !m.GetRecalled() && (j.Reach.Contains(m.GetTimestampMillis()) || j.Reach.Contains(m.GetEditedMillis())) {
-			left[i] = r.Conversation
-			if community := r.Conversation.Community(); community != "" {
-				left[i] = community
+		var m *pb.Message
+		if !j.Reach.Contains(r.Message.Timestamp) {
+			if m, err = j.message(ctx, r); m == nil || !j.Reach.Contains(m.GetEditedMillis()) {
+				return err
 			}
 		}
-		return err
+		left[i] = id
+		return nil
 	})
 	if err != nil {
 		return err
