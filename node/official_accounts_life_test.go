@@ -136,6 +136,14 @@ func TestPrivateChatsHaveTheirAccountsRetention(t *testing.T) {
 		s.after(15 * time.Second)
 		s.says("0", kept("shop", "new"))
 
+		// An account without messages of its own has a grace period for the sake of its chats.
+		s.toSome(app.account("post"), "one", "ann")
+		retain("post", time.Second, time.Minute)
+		s.after(30 * time.Second)
+		s.says("1", kept("post", "ann"))
+		s.after(time.Minute)
+		s.says("0", kept("post", "ann"))
+
 		// The app's setting reaches a chat only through an account that has no retention of its own.
 		s.toSome(app.account("cafe"), "one", "ann")
 		s.settings(`{"messages.retention-grace":"0s","messages.retention":"1m"}`)

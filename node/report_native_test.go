@@ -100,6 +100,12 @@ func TestReportGroup(t *testing.T) {
 		_, found := s.call(AppInfo{}, "ann", "search_directory", `{}`)
 		s.says("false true false", strings.Contains(strings.ToLower(den), "rude"), strings.Contains(den, "order"), strings.Contains(found, "den"))
 		s.says("[ann>eve(group tea: invited)]", s.pendingReports())
+
+		s.ok(eve.Conversation("tea").SetRole(s.ctx, "cal", client.RoleOwner))
+		s.ok(eve.Conversation("tea").Report(s.ctx, "given away"))
+		s.says("ok", s.outcomeFor("", "create_conversation", `{"id":"hall","name":"hall","kind":"KIND_ROOM"}`))
+		s.ok(ann.Conversation("hall").Report(s.ctx, "unowned"))
+		s.says("[ann>(group hall: unowned) ann>eve(group tea: invited) eve>cal(group tea: given away)]", s.pendingReports())
 	})
 }
 

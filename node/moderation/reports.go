@@ -33,7 +33,7 @@ type Report struct {
 	At     int64       `json:"at"`              // milliseconds since 1970
 
 	// In a report about a user, Conversation is empty, and only the field From of Message is set. In a report about a
-	// group, only that field is set too, and names the group's creator.
+	// group, only that field is set too, and names the group's owner, if it has one.
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      Reported            `json:"message"`
 	User         *ReportedUser       `json:"user,omitempty"`  // set if a user is reported

@@ -203,7 +203,7 @@ func (w *chatCleaner) cleanLog(c *conversation) bool {
 		if e.Kind != EntryReacted && e.Kind != EntryEdited {
 			return true // the times of other kinds can be out of order
 		}
-		if e.Actor == w.user && w.period.Contains(e.Stamp) && !e.ReactionRemoved() {
+		if e.Actor == w.user && w.period.Contains(e.Stamp) && !e.ReactionRemoved() && !e.EndsStream() { // a reader can stop another user's stream
 			found, w.budget = append(found, e), w.budget-cleanChangeCost
 		}
 		return e.Stamp >= w.period.Since

@@ -84,6 +84,16 @@ func TestCleanChatRemovesOnlyThePeriod(t *testing.T) {
 	w.replay(rand.New(rand.NewPCG(1, 1)))
 }
 
+func TestCleanChatKeepsStreamsThatTheUserStopped(t *testing.T) {
+	w := newCleanupWorld(t)
+	period := CleanupPeriod{w.stamp, w.stamp + dayMillis}
+	answer := w.done("ann", streamedSend("tea", "a")).MessageID
+	w.done("eve", &StopMessage{Conversation: "tea", ID: answer})
+	if sum, _ := w.cleanChat(period); sum.Messages != 0 || w.isRecalled("tea", answer) {
+		t.Errorf("removed %+v", sum)
+	}
+}
+
 func TestCleanChatIsBounded(t *testing.T) {
 	total := func(history int) (all uint64) {
 		w := newCleanupWorld(t)

@@ -22,6 +22,10 @@ func (e *Erasure) exportFromService(r kernel.Reader, key, value []byte) record.R
 	}
 	(&conversation{scope: conversationScope(e.App, thread.Conversation)}).loadStreamText(r, m)
 	service, _ := ServiceOf(thread.Conversation)
+	var custom []byte
+	if m.More != nil {
+		custom = m.More.Custom
+	}
 	return record.Of("message_from_account", "conversation", thread.Conversation, "account", service, "id", m.ID, "seq", m.Seq, "time", record.Time(m.Sent())).
-		With(contentFields(m.ContentType, m.Body)...).With("edited", record.Time(m.Edited), "recalled", m.Recalled)
+		With(contentFields(m.ContentType, m.Body)...).With("edited", record.Time(m.Edited), "recalled", m.Recalled, "custom", record.Bytes(custom))
 }

@@ -236,7 +236,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	old := conv.info.Policy
 	if c.Change.RetentionMillis != nil {
 		conv.clearRetentionTimer(t)
-		conv.info.Grace = conv.graceFor(policy.RetentionMillis, c.GraceMillis, t.Stamp)
+		conv.info.Grace = conv.graceFor(policy.RetentionMillis, c.GraceMillis, t.Stamp, t.AtLevel(privateAccountsLevel))
 	}
 	conv.info.Policy = policy
 	conv.updateDirectory(t, old.Has(FeatureListed))

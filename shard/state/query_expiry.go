@@ -20,12 +20,14 @@ type ExpiryQuery struct {
 	// Inherited is the app's default retention. The caller passes it because a new conversation might not have stored
 	// its own copy of the default yet.
 	Inherited *int64 `json:",omitempty"`
+	// ChatsFollow says that the cluster's format level gives private chats the retention of their official account.
+	ChatsFollow bool `json:",omitempty"`
 }
 
 // Expiry counts the stored data that a limit would delete.
 type Expiry struct {
 	Messages, Conversations uint64
-	Partial                 bool // the context ended before everything was counted
+	Partial                 bool // the context ended before everything was counted, or an account's private chats are affected too
 
 	// Grace is set if the limit shortens the retention of [ExpiryQuery.Conversation]. Grace.Until is when the new limit
 	// takes effect, or 0 if the limit takes effect at once.
@@ -58,7 +60,7 @@ func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error
 		if c.live(q.At) != kernel.None || !shorterRetention(q.Millis, c.info.retentionAt(q.At)) {
 			return
 		}
-		until := c.graceFor(q.Millis, q.GraceMillis, q.At).Until
+		until := c.graceFor(q.Millis, q.GraceMillis, q.At, q.ChatsFollow).Until
 		if e.Grace == nil || e.Grace.Until == 0 && until != 0 {
 			e.Grace = &RetentionGrace{Previous: c.info.retentionAt(q.At), Until: until}
 			if q.Inherited != nil && c.head.flags&headRetains == 0 {
@@ -66,6 +68,7 @@ func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error
 			}
 		}
 		e.addMessages(c, max(q.At, until)-q.Millis)
+		e.Partial = e.Partial || q.ChatsFollow && c.info.Policy.Preset == PresetSystem
 	}
 	err = s.read(Reader{App: app, Conversation: q.Conversation}, func(c conversationView, _ *Access) kernel.Refusal {
 		add(c)

@@ -34,9 +34,12 @@ func (c *Info) expiryOf(sent int64) int64 {
 
 // graceFor returns the grace period that results from changing the retention to millis. Repeating the same change does
 // not extend the grace period.
-func (c *conversation) graceFor(millis, graceMillis, now int64) RetentionGrace {
+//
+// A conversation without messages needs none, unless it is an official account whose private chats follow it.
+func (c *conversation) graceFor(millis, graceMillis, now int64, chatsFollow bool) RetentionGrace {
+	empty := c.head.seq == c.head.floorSeq && (!chatsFollow || c.info.Policy.Preset != PresetSystem)
 	switch inForce := c.info.retentionAt(now); {
-	case graceMillis <= 0, mutant.On(mutant.NoRetentionGrace), c.head.seq == c.head.floorSeq, !shorterRetention(millis, inForce):
+	case graceMillis <= 0, mutant.On(mutant.NoRetentionGrace), empty, !shorterRetention(millis, inForce):
 		return RetentionGrace{}
 	case millis == c.info.Policy.RetentionMillis:
 		return c.info.Grace

@@ -59,7 +59,7 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Existed: true}
 	}
 	conv.clearRetentionTimer(t)
-	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp)
+	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp, t.AtLevel(privateAccountsLevel))
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
 	conv.reportService(t)

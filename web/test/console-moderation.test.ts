@@ -302,7 +302,7 @@ describe.skipIf(!hasChromium)("moderation in the console, in Chromium", () => {
     await call("report", { conversation: "den", reason: "Its name" }, "ann");
     await tab.go("users");
     await tab.go("reports");
-    await tab.sees(/Group den, created by sam.*Rude den/, tab.row("Its name"));
+    await tab.sees(/Group den, owned by sam.*Rude den/, tab.row("Its name"));
     await tab.press("Uphold", tab.row("Impostor again"));
     await inspect("uphold");
     await tab.confirm();

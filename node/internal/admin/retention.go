@@ -97,6 +97,7 @@ const ownRetention = "retention"
 func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Retain) (*adminapi.Shortening, error) {
 	now := h.wall()
 	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}
+	query.ChatsFollow = retention.ChatsFollowAccounts(h.table())
 	if record, ok := h.table().App(app); ok {
 		query.Inherited = retention.Inherited(record.Settings, now)
 	}

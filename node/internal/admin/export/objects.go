@@ -141,6 +141,9 @@ func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	m := &report.Message
 	messageFields := record.Record{"time", record.Time(report.At), "conversation", report.Conversation, "message", m.ID}
 	if report.By == user {
+		if report.Group != nil {
+			m.From = "" // the reporter may not be allowed to know the group's owner
+		}
 		return record.Of("report_by_you", messageFields...).With("user", m.From, "reason", report.Reason)
 	}
 	r := record.Of("report_about_you")

@@ -81,42 +81,53 @@ func (*Before) FiltersNames() {}
 
 var _ gate.NameFilter = (*Before)(nil)
 
-// Pass implements [gate.Gate]. It calls the hook for a user's action, and for the action's note if it has one. The two
-// calls share one timeout.
+// Pass implements [gate.Gate]. It calls the hook for a user's action, and for each text that the action puts before a
+// stranger. All calls share one timeout.
 func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
-	note := b.noteOf(a)
-	checksAct := hookTypes[a.Kind] != "" && (a.Kind != gate.Name || note == nil && a.Source != nil && b.settings.Before.Texts == appsettings.HookTextsAll)
-	if a.By == "" || !checksAct && note == nil {
+	notes := b.notesOf(a)
+	checksAct := hookTypes[a.Kind] != "" && (a.Kind != gate.Name || notes == nil && a.Source != nil && b.settings.Before.Texts == appsettings.HookTextsAll)
+	if a.By == "" || !checksAct && notes == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, b.settings.Before.Patience)
 	defer cancel()
 	if checksAct {
-		if refusal := b.check(ctx, a); refusal != nil || note == nil {
+		if refusal := b.check(ctx, a); refusal != nil {
 			return refusal
 		}
-		note.Message.Body = []byte(a.Names[a.Source.Note]) // the response may have replaced it
 	}
-	refusal := b.check(ctx, note)
-	if note.Change != nil {
-		a.Names[a.Source.Note] = wire.ReadableText("", note.Message.Body)
+	for _, i := range notes {
+		note := asMessage(a, a.Names[i])
+		if refusal := b.check(ctx, note); refusal != nil {
+			return refusal
+		}
+		if note.Change != nil {
+			a.Names[i] = wire.ReadableText("", note.Message.Body)
+		}
 	}
-	return refusal
+	return nil
 }
 
-// noteOf returns an invitation, a friend request or a join request as the sending of a message, or nil for any other
-// action. The result shares its Names with a.
-//
-// A type of their own would not do. A hook that was written without them in mind would let their texts pass unchecked,
-// or fail at the unknown type.
-func (b *Before) noteOf(a *gate.Act) *gate.Act {
+// notesOf returns the indexes of the texts that an invitation, a friend request or a join request shows, or nil for any
+// other action. The note of a request to chosen users counts even if it is empty.
+func (b *Before) notesOf(a *gate.Act) (notes []int) {
 	if a.Source == nil || a.Source.Note < 0 || b.settings.Before.Texts == appsettings.HookTextsNone {
 		return nil
 	}
-	text, to := a.Names[a.Source.Note], a.Source.Recipients
-	if text == "" && len(to) == 0 {
-		return nil
+	for i, text := range a.Names {
+		if text != "" || i == a.Source.Note && len(a.Source.Recipients) > 0 {
+			notes = append(notes, i)
+		}
 	}
+	return notes
+}
+
+// asMessage returns one of a request's texts as the sending of a message. The result shares its Names with a.
+//
+// A type of their own would not do. A hook that was written without these requests in mind would let their texts pass
+// unchecked, or fail at the unknown type.
+func asMessage(a *gate.Act, text string) *gate.Act {
+	to := a.Source.Recipients
 	note := &gate.Act{
 		Kind: gate.Send, App: a.App, By: a.By, Conversation: a.Conversation, Users: to, Names: a.Names, Source: a.Source,
 		Message: gate.Message{From: a.By, Body: []byte(text), ContentType: state.PlainContent, Targets: to},

@@ -77,6 +77,8 @@ func TestBeforeChecksTexts(t *testing.T) {
 	invite := func(text string) *gate.Act { return act(gate.Name, "invite_users", text, 0, "ann", "bob") }
 	join := func(text string) *gate.Act { return act(gate.Add, "request_join", text, 0) }
 	status := func() *gate.Act { return act(gate.Name, "set_status", "hi", -1) }
+	befriend := act(gate.Name, "add_friend", "hi", 0, "ann")
+	befriend.Names, befriend.Source.Fields = []string{"hi", "spam"}, []string{"text", "source"}
 	const typed = `{"_lctype":-1,"_lctext":"hi","x":"spam"}`
 	for name, c := range map[string]struct {
 		act             *gate.Act
@@ -87,6 +89,7 @@ func TestBeforeChecksTexts(t *testing.T) {
 		"one without a text":          {invite(""), "", `{"refuse":true}`, `message.send invite_users [ann bob] "";`, "refused"},
 		"one that looks typed":        {invite(typed), "", `{"text":"hi"}`, fmt.Sprintf(`message.send invite_users [ann bob] %q;`, typed), "hi"},
 		"its text is removed":         {invite("hi"), "all", `{"text":""}`, `message.send invite_users [ann bob] "hi";`, ""},
+		"a request with two texts":    {befriend, "", `{}`, `message.send add_friend [ann] "hi";message.send add_friend [ann] "spam";`, "hi"},
 		"turned off":                  {invite("hi"), "none", `{"refuse":true}`, ``, "hi"},
 		"a join request":              {join("hi"), "", `{"text":"ho"}`, `member.add request_join [];message.send request_join [] "hi";`, "ho"},
 		"one that is refused at once": {join("hi"), "", `{"refuse":true}`, `member.add request_join [];`, "refused"},

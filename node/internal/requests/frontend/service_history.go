@@ -92,14 +92,14 @@ func (v *serviceView) ties() (n int) {
 }
 
 // readConversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member
-// of that conversation, or if the thread does not exist.
+// of that conversation, or if the thread does not exist or was destroyed.
 func (v *serviceView) readConversation(ctx context.Context, id wire.ConversationID) error {
 	q := v.History
 	q.Conversation, q.Limit = id, v.queryLimit()
 	q.Start, q.End = v.boundIn(id, q.Start), v.boundIn(id, q.End)
 	a, err := v.log.Ask(ctx, v.app, v.user, string(id), &ask.Request{History: &q})
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
-		if refused.Refusal == kernel.NotMember || refused.Refusal == kernel.NotFound && id != v.Conversation {
+		if refused.Refusal == kernel.NotMember || (refused.Refusal == kernel.NotFound || refused.Refusal == kernel.Gone) && id != v.Conversation {
 			return nil
 		}
 	}

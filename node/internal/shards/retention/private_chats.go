@@ -53,10 +53,13 @@ func (j *Jobs) PrivateChats(changes *AccountChanges, queries query.Client) *Priv
 	return &PrivateChats{jobs: j, changes: changes, queries: queries}
 }
 
+// ChatsFollowAccounts reports whether the cluster's format level gives private chats their account's retention.
+func ChatsFollowAccounts(t *cluster.Table) bool { return cluster.Knows(t, privateChatsLevel) }
+
 // followsAccount reports whether id is a private chat, which gets the app's retention setting through its account.
 func (j *Jobs) followsAccount(id wire.ConversationID) bool {
 	_, isChat := state.ServiceOf(id)
-	return isChat && cluster.Knows(j.table(), privateChatsLevel)
+	return isChat && ChatsFollowAccounts(j.table())
 }
 
 // RunScans runs the full scans until ctx is done.
@@ -70,7 +73,7 @@ func (p *PrivateChats) RunScans(ctx context.Context) error {
 		previous, table := finished, p.jobs.table()
 		finished = map[appInShard]time.Time{} // forgets the shards that this node no longer leads
 		for _, r := range p.jobs.replicas.All() {
-			if !r.Leads() || !cluster.Knows(table, privateChatsLevel) {
+			if !r.Leads() || !ChatsFollowAccounts(table) {
 				continue
 			}
 			for _, app := range table.Apps() {

@@ -39,7 +39,7 @@ export interface Report {
   };
   /** Set if a user is reported, and not a message. */
   user?: { id: string; name?: string; avatar?: string; status?: string };
-  /** Set if a group is reported. `message.from` is then its creator. */
+  /** Set if a group is reported. `message.from` is then its owner. */
   group?: { name?: string; properties?: Record<string, unknown> };
   decision?: { verdict: Verdict; by: string; at: number; note?: string };
 }
@@ -109,14 +109,14 @@ function ReportedUser({ user }: { user: NonNullable<Report["user"]> }) {
 function ReportedGroup({ report }: { report: Report }) {
   const { name, properties } = report.group!;
   const { avatar, announcement, description } = properties ?? {};
-  const creator = report.message.from;
+  const owner = report.message.from;
   return (
     <>
       <small>
         Group <bdi className="id">{report.conversation}</bdi>
-        {creator && (
+        {owner && (
           <>
-            , created by <UserLink id={creator} />
+            , owned by <UserLink id={owner} />
           </>
         )}
       </small>
