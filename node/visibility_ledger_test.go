@@ -67,9 +67,23 @@ func (m *markedText) describesGroup() bool {
 func (s sighting) byOtherUser() bool { return s.reader != theWriter && s.reader != theApp }
 
 // metElsewhere reports whether the reader has the writer's id from outside the conversation: from a note, from their own
-// list of blocked users, or as the creator of a listed group.
+// list of blocked users, from a request to join their group, from a link, or as the creator of a listed group.
 func (s sighting) metElsewhere() bool {
-	return s.reader == theRecipient || s.reader == theBlocker && s.route == "list_contacts" || s.route == "search_directory"
+	ownData := []string{"list_contacts", "read_log", routeStream + "logs", routeExport}
+	switch {
+	case s.reader == theRecipient, s.route == "search_directory":
+		return true
+	case s.reader == theBlocker:
+		return slices.Contains(ownData, s.route) || s.route == "list_join_requests" || s.route == "preview_invite_link"
+	default:
+		return s.reader == theMember && s.after(blocked) && slices.Contains(ownData, s.route)
+	}
+}
+
+// keptElsewhere reports whether the marker is in a report's evidence, or in the writer's own data outside the
+// conversation.
+func (s sighting) keptElsewhere() bool {
+	return s.route == routeAdmin+"app/reports" || s.route == routeExport && s.reader == theWriter && keptOutside[s.source] != ""
 }
 
 // inside reports whether the reader may read the scene's conversation now.

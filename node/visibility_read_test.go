@@ -18,9 +18,11 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -117,6 +119,13 @@ type tappedSession struct {
 	*rawClient
 	owner     *onlooker
 	responses chan *pb.Response // closed when the connection ends
+}
+
+// hello signs with the master key, because the app key is public, as that of a LeanCloud app is.
+func (r *visibilityRun) hello(user string) *pb.Hello {
+	hello := rawHello(r.t, user)
+	hello.Token = sure(client.SignToken(testApp, wire.UserID(user), testMaster, time.Now(), time.Hour))
+	return hello
 }
 
 // tap signs a user in, in the background. Without an owner, its events are ignored.
@@ -329,7 +338,7 @@ func (s *markedScene) readNative(o *onlooker, onlyStreams bool) {
 		names["LINK"] = "none"
 	}
 	if o.user != "" {
-		o.session = s.tap(o, rawHello(s.t, o.user))
+		o.session = s.tap(o, s.hello(o.user))
 		if s.open {
 			o.session.ask(s.parse("enter_room", sampleRequests["enter_room"], nil))
 		}

@@ -129,7 +129,7 @@ func newVisibilityRun(c *testCluster, f fate) *visibilityRun {
 		apple: c.phones(), phones: map[string]*onlooker{}, refusals: map[string]string{},
 	}
 	r.tapEvents()
-	r.settings(`{"leanmessage.edit":"on","leanmessage.blacklist":"on","leanmessage.roles":"on","leanmessage.rate.other":"0","leanmessage.rate.send":"0",
+	r.settings(`{"key.public":"on","leanmessage.edit":"on","leanmessage.blacklist":"on","leanmessage.roles":"on","leanmessage.rate.other":"0","leanmessage.rate.send":"0",
 		"leanmessage.rate.history":"0","push.notice":"{\"alert\":\"${senderName} ${groupName} ${fromClientId} ${text}\"}"}`)
 	r.settings(liveKitSettings)
 	r.operate("POST", "/v1/apps", map[string]string{"name": "other"}, &r.otherApp)

@@ -34,7 +34,11 @@ var maySee = []visibilityRule{
 		return s.reader == theRecipient && (s.is(usercontent.Note) || s.place == toRecipient && !s.is(usercontent.Private))
 	}},
 	{"an invitation or a link describes its group", func(s sighting) bool {
-		return s.reader == theRecipient && s.describesGroup() && s.scene.writerInvites()
+		holdsLink := (s.reader == theRecipient || s.reader == theBlocker) && s.route == "preview_invite_link"
+		return s.describesGroup() && (s.reader == theRecipient && s.scene.writerInvites() || holdsLink && (s.scene.writerInvites() || s.after(blocked)))
+	}},
+	{"an announcement to everyone is pushed to every device", func(s sighting) bool {
+		return s.scene.official && s.scene.open && s.byApp && s.route == routePush
 	}},
 	{"users know whom they have met", func(s sighting) bool {
 		return s.place == writersID && (s.inside() || s.reader == theExMember || s.metElsewhere())
@@ -58,22 +62,30 @@ var mustNotSee = []visibilityRule{
 	{"a block stops direct messages", func(s sighting) bool {
 		return s.after(blocked) && s.scene.direct && s.place == inConversation && s.late && !s.byApp && s.byOtherUser()
 	}},
-	{"a ban from the app ends notes and listings", func(s sighting) bool {
-		return s.after(bannedFromApp) && s.byOtherUser() && (s.is(usercontent.Note) || s.place == inDirectory)
+	{"a ban from the app ends pending notes and listings", func(s sighting) bool {
+		return s.after(bannedFromApp) && s.byOtherUser() && (s.is(usercontent.Note) && s.route != "read_log" || s.place == inDirectory)
 	}},
 	{"an invitation ends with its inviter's membership", func(s sighting) bool {
 		return s.after(banned, removed) && s.byOtherUser() && s.is(usercontent.Note) && s.place == inConversation
 	}},
 	{"erasing a user removes their id, their text and their private chats", func(s sighting) bool {
 		own := !s.byApp && !s.is(usercontent.User) && mayRemain[s.source] == ""
-		return s.after(userErased) && (own || s.place == writersID || s.scene.private && s.place == inConversation)
+		return s.after(userErased) && (own || s.place == writersID || s.scene.private && s.place == inConversation && !s.is(usercontent.User))
 	}},
 	{"a conversation's content ends with it", func(s sighting) bool {
-		return s.after(conversationErased, destroyed) && s.place == inConversation && !s.is(usercontent.User)
+		return s.after(conversationErased, destroyed) && s.place == inConversation && !s.is(usercontent.User) && (s.after(conversationErased) || !s.keptElsewhere())
 	}},
 	{"messages end with their retention", func(s sighting) bool {
-		return s.after(expired) && s.place == inConversation && s.is(usercontent.Message)
+		return s.after(expired) && s.place == inConversation && s.is(usercontent.Message) && !s.keptElsewhere()
 	}},
+}
+
+// keptOutside lists the sources that are stored outside their conversation, and why. Only an erasure reaches them.
+var keptOutside = map[string]string{
+	"a forwarded message": "a forward is a copy",
+	"begin_upload.name":   "a file is dropped later, when no message refers to it",
+	"report.reason":       "a report outlives what it is about",
+	"set_chats.draft":     "a draft belongs to its user's chat list",
 }
 
 // fate is what happens after the markers are written.

@@ -80,7 +80,7 @@ var freshNames = map[string]func(s *markedScene, name string) string{
 	"label":     madeBy(ruleStep{"cal", "change_label", `{"shelf":"SHELF_FOLDERS","name":"IT","create":true}`}),
 	"list":      madeBy(ruleStep{"cal", "change_label", `{"shelf":"SHELF_FRIEND_LISTS","name":"IT","create":true}`}),
 	"viewer": func(s *markedScene, name string) string {
-		s.tap(nil, rawHello(s.t, name)).ask(s.parse("subscribe", sampleRequests["subscribe"], nil))
+		s.tap(nil, s.hello(name)).ask(s.parse("subscribe", sampleRequests["subscribe"], nil))
 		return name
 	},
 }
@@ -194,7 +194,7 @@ func (s *markedScene) prepareWrites() {
 	}
 	s.names["M"], s.names["OWN"] = s.post(), s.writersMessage(marker("a message"))
 	s.names["STREAM"] = s.openStream(writer, c, marker("a streamed message"))
-	s.names["F"], s.names["MERGED"] = s.emptyUpload(writer, c, marker("begin_upload.name")), s.mergedFile(writer, c, s.names["OWN"])
+	s.names["F"], s.names["MERGED"] = s.emptyUpload(writer, c, marker("begin_upload.name")), s.mergedFile(writer, c, s.writersMessage(marker("a forwarded message")))
 	s.try("cal", "send_message", `{"conversation":"C","elements":[{"file":{"file_id":"F"}}]}`)
 	s.try("cal", "send_message", `{"conversation":"C","elements":[{"text":"title"},{"merged":{"file_id":"MERGED"}}]}`)
 	s.names["POLL"], _ = s.attempt("", "send_message", `{"conversation":"C","poll":{"question":"Tea?","options":["yes","no"]}}`)
@@ -362,7 +362,7 @@ func (s *markedScene) freshNames(sample, name string, given map[string]string) m
 func (s *markedScene) loseSessionWithWill() {
 	writer := s.onlooker(theWriter)
 	s.hangUpOn(writer)
-	hello := rawHello(s.t, writer.user)
+	hello := s.hello(writer.user)
 	hello.Will = &pb.Will{Conversation: s.names["C"]}
 	var markers []*markedText
 	for _, f := range declaredFields(hello.ProtoReflect()) {

@@ -106,6 +106,9 @@ func (q *request) countUnread(client, publicID string) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		if err := q.checkSubscribersHidden(id); err != nil {
+			return nil, err
+		}
 		ids = []string{string(id)}
 		if thread, ok := state.ThreadOf(id, u); ok { // a service conversation keeps its private messages with each user in a separate conversation, the thread
 			ids = append(ids, string(thread))
