@@ -192,9 +192,9 @@ func (s *markedScene) prepareWrites() {
 	marker := func(source string) string {
 		return s.ledger.add(&markedText{scene: s, source: source, class: usercontent.Message, place: inConversation})
 	}
-	s.names["M"], s.names["OWN"] = s.post(), s.writersMessage(marker("a message"))
+	s.names["M"], s.names["OWN"] = s.post(), s.writersMessage(marker("a forwarded message"))
 	s.names["STREAM"] = s.openStream(writer, c, marker("a streamed message"))
-	s.names["F"], s.names["MERGED"] = s.emptyUpload(writer, c, marker("begin_upload.name")), s.mergedFile(writer, c, s.writersMessage(marker("a forwarded message")))
+	s.names["F"], s.names["MERGED"] = s.emptyUpload(writer, c, marker("begin_upload.name")), s.mergedFile(writer, c, s.names["OWN"])
 	s.try("cal", "send_message", `{"conversation":"C","elements":[{"file":{"file_id":"F"}}]}`)
 	s.try("cal", "send_message", `{"conversation":"C","elements":[{"text":"title"},{"merged":{"file_id":"MERGED"}}]}`)
 	s.names["POLL"], _ = s.attempt("", "send_message", `{"conversation":"C","poll":{"question":"Tea?","options":["yes","no"]}}`)
@@ -229,7 +229,7 @@ func (s *markedScene) post() (id string) {
 	} else {
 		id, refusal = s.attempt("", "announce", fmt.Sprintf(`{%s,"message":{"elements":[{"text":%q}]}}`, s.announce, text))
 	}
-	s.ledger.change(func() { m.due = s.announce != "" && !m.after(conversationErased, destroyed) })
+	s.ledger.change(func() { m.due = s.announce != "" && !m.after(conversationErased, destroyed) && (!s.open || !m.after(banned)) })
 	s.record(refusal, m)
 	return id
 }
