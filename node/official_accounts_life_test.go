@@ -115,7 +115,9 @@ func TestPrivateChatsHaveTheirAccountsRetention(t *testing.T) {
 		retain := func(id wire.ConversationID, keep, grace time.Duration) {
 			s.do("", &state.Retain{Conversation: id, Millis: keep.Milliseconds(), Own: true, GraceMillis: grace.Milliseconds()})
 		}
-		kept := func(account wire.ConversationID, user wire.UserID) int { return len(app.texts(privateChat(account, user))) }
+		kept := func(account wire.ConversationID, user wire.UserID) int {
+			return len(app.texts(privateChat(account, user)))
+		}
 		retain("bank", 0, 0)
 		s.toSome(shop, "one", "ann", "own")
 		s.toSome(bank, "one", "ann")

@@ -5,8 +5,8 @@ import (
 
 	"github.com/quorate/quorate/node/holding"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
-	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/node/internal/shards/retention"
+	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )

@@ -229,7 +229,9 @@ func (s *markedScene) post() (id string) {
 	} else {
 		id, refusal = s.attempt("", "announce", fmt.Sprintf(`{%s,"message":{"elements":[{"text":%q}]}}`, s.announce, text))
 	}
-	s.ledger.change(func() { m.due = s.announce != "" && !m.after(conversationErased, destroyed) && (!s.open || !m.after(banned)) })
+	s.ledger.change(func() {
+		m.due = s.announce != "" && !m.after(conversationErased, destroyed) && (!s.open || !m.after(banned))
+	})
 	s.record(refusal, m)
 	return id
 }

@@ -1643,7 +1643,7 @@ Q4,{report:e}):(0,V.jsx)(j4,{report:e})}),(0,V.jsxs)("div",{children:[(0,V.jsx)(
 "div",{className:"content",children:[(0,V.jsx)("p",{className:"message",dir:"auto",children:t.name??(0,V.jsx)("span",{className:"muted",children:"No name"})}),t.status&&(0,V.jsxs)("p",{className:"mess\
 age",dir:"auto",children:[(0,V.jsx)(dt,{children:"Status"})," ",t.status]}),t.avatar&&(0,V.jsx)(kf,{kind:"image",media:{url:t.avatar}})]})]})}function Q4({report:t}){let{name:e,properties:l}=t.group,{
 avatar:n,announcement:a,description:i}=l??{},u=t.message.from;return(0,V.jsxs)(V.Fragment,{children:[(0,V.jsxs)("small",{children:["Group ",(0,V.jsx)("bdi",{className:"id",children:t.conversation}),u&&
-(0,V.jsxs)(V.Fragment,{children:[", created by ",(0,V.jsx)(He,{id:u})]})]}),(0,V.jsxs)("div",{className:"content",children:[[e,i,a].map((o,s)=>typeof o=="string"&&(0,V.jsx)("p",{className:"message",dir:"\
+(0,V.jsxs)(V.Fragment,{children:[", owned by ",(0,V.jsx)(He,{id:u})]})]}),(0,V.jsxs)("div",{className:"content",children:[[e,i,a].map((o,s)=>typeof o=="string"&&(0,V.jsx)("p",{className:"message",dir:"\
 auto",children:o},s)),typeof n=="string"&&(0,V.jsx)(kf,{kind:"image",media:{url:n}}),l&&(0,V.jsx)(Hn,{summary:"Properties",value:l})]})]})}function j4({report:t}){let{conversation:e,message:l}=t,{moderator:n}=Un(),
 [a,i]=(0,D_.useState)(!1),u=Y(Gt`/v1/app/reports/${t.id}`,{every:l.files&&Ur,unchanging:!0}),o=Y(l.from&&Gt`/v1/users/${l.from}`,{unchanging:!0}).data,s=u.data?.reported.messages[0],r=(0,V.jsx)($0,{id:e,
 of:u.data?.conversation});return(0,V.jsxs)(V.Fragment,{children:[(0,V.jsxs)("small",{children:[(0,V.jsx)(W0,{id:l.from,...s?.sender??{name:o?.name}})," ","in"," ",n?r:(0,V.jsx)("a",{href:vl("conversat\
