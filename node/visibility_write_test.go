@@ -223,7 +223,8 @@ func (s *markedScene) writersMessage(text string) string {
 // post has the app write a marker to the conversation, and returns the message's id.
 func (s *markedScene) post() (id string) {
 	m := &markedText{scene: s, source: "a message of the app", class: usercontent.Message, place: inConversation, byApp: true}
-	text, refusal := s.ledger.add(m), ""
+	text := s.ledger.add(m)
+	var refusal string
 	if s.announce == "" {
 		id, refusal = s.sendRich("", text)
 	} else {

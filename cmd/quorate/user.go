@@ -51,17 +51,26 @@ func (userBanCmd) Help() string {
 		"Example: quorate user ban eve --for 7d --reason spam --remove 24h"
 }
 
-// Run bans the user.
-func (c *userBanCmd) Run(ctx context.Context, e *env) error {
+// body returns the request that the flags ask for.
+func (c *userBanCmd) body() (map[string]any, error) {
 	length, ok := parseDuration(c.For)
 	if c.For != "" && !ok {
-		return misused("--for must be a duration of at least a second, such as 12h or 7d")
+		return nil, misused("--for must be a duration of at least a second, such as 12h or 7d")
 	}
 	body := map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}
 	if period, ok := parseDuration(c.Remove); ok {
 		body["remove_millis"] = period.Milliseconds()
 	} else if c.Remove != "" {
-		return misused("--remove must be a duration of at least a second, such as 24h or 7d")
+		return nil, misused("--remove must be a duration of at least a second, such as 24h or 7d")
+	}
+	return body, nil
+}
+
+// Run bans the user.
+func (c *userBanCmd) Run(ctx context.Context, e *env) error {
+	body, err := c.body()
+	if err != nil {
+		return err
 	}
 	u, err := c.requestBan(ctx, e, nodeRequest{method: http.MethodPut, body: body})
 	if err != nil {
@@ -191,6 +200,9 @@ func (c *userResetCmd) Run(ctx context.Context, e *env) error {
 		return e.printJSON(user)
 	}
 	e.say("the profile of %s is reset", oneLine(c.User))
+	if c.Name || c.Avatar {
+		e.say("their earlier messages follow in the background")
+	}
 	return nil
 }
 

@@ -24,8 +24,8 @@ func (r *Reaction) fields(f *fieldCodec) {
 // maxReactions limits the distinct emojis on one message.
 const maxReactions = 50
 
-func reactionKey(s kernel.Scope, seq wire.Seq, emoji string, user wire.UserID) []byte {
-	return append(kernel.AppendShort(asideKey(s, seq, asideReaction), emoji), user...)
+func reactionKey(s kernel.Scope, seq wire.Seq, form string, user wire.UserID) []byte {
+	return append(kernel.AppendShort(asideKey(s, seq, asideReaction), form), user...)
 }
 
 // React adds the actor's reaction to a message, or removes it.

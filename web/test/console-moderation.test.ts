@@ -329,7 +329,10 @@ describe.skipIf(!hasChromium)("moderation in the console, in Chromium", () => {
     await tab.go("reports");
     await tab.press("Remove and ban", tab.row("Spam 0."));
     await tab.confirm({ "Remove their messages": "24" });
-    await tab.sees(/Cleaned up\..*removed: 19\..*closed: 17\./, tab.dialog);
+    await tab.sees(
+      /Cleaned up\. Chats: (\d+) of \1\..*removed: 19\..*closed: 17\./,
+      tab.dialog,
+    );
     await inspect("cleanup");
     await tab.press("Close", tab.dialog);
     await tab.sees("No reports.");

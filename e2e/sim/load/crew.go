@@ -82,7 +82,6 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	all.Go(func() { c.timed.work(ctx) })
 	all.Go(func() { c.announcer.work(ctx) })
 	all.Go(func() { newExporter(c).work(ctx) })
-	c.spammer = newSpammer(c)
 	all.Go(func() { c.spammer.work(ctx) })
 	c.fileClients = newFileClients(c)
 	for _, k := range c.fileClients {
@@ -107,6 +106,7 @@ func newCrew(w World, o Options, rec *history.Recorder) *Crew {
 	c.stream = newStreamer(c)
 	c.timed = newTimedUser(c)
 	c.announcer = newAnnouncer(c)
+	c.spammer = newSpammer(c)
 	return c
 }
 

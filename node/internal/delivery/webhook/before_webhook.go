@@ -166,6 +166,28 @@ func (b *Before) call(ctx context.Context, a *gate.Act) (*hookResponse, error) {
 		return nil, fmt.Errorf("%d questions are waited for: %w", maxConcurrentHooks, ctx.Err())
 	}
 	now := b.wall.Millis()
+	body, err := json.Marshal(event{Type: a.Kind.String(), Timestamp: time.UnixMilli(now).UTC(), Data: describeAct(a, now)})
+	if err != nil {
+		return nil, fmt.Errorf("write a question: %w", err)
+	}
+	header := http.Header{}
+	b.signer.Sign(header, "req_"+rand.Text(), now/1000, body)
+	status, text, err := b.client.Post(ctx, b.settings.Before.URL, header, body)
+	if err != nil {
+		return nil, err
+	}
+	response := &hookResponse{}
+	if status < 200 || status > 299 {
+		return nil, fmt.Errorf("it has answered with status %d", status)
+	}
+	if len(text) == 0 {
+		return response, nil
+	}
+	return response, json.Unmarshal(text, response)
+}
+
+// describeAct returns the data of a call to the hook.
+func describeAct(a *gate.Act, now int64) eventData {
 	d := eventData{App: a.App, Conversation: a.Conversation, By: a.By, Users: a.Users, Changed: a.Attributes}
 	if a.Source != nil {
 		d.Request, d.Texts = a.Source.Request, map[string]string{}
@@ -185,24 +207,7 @@ func (b *Before) call(ctx context.Context, a *gate.Act) (*hookResponse, error) {
 			d.Message.Text, d.Message.Typed = string(a.Message.Body), nil
 		}
 	}
-	body, err := json.Marshal(event{Type: a.Kind.String(), Timestamp: time.UnixMilli(now).UTC(), Data: d})
-	if err != nil {
-		return nil, fmt.Errorf("write a question: %w", err)
-	}
-	header := http.Header{}
-	b.signer.Sign(header, "req_"+rand.Text(), now/1000, body)
-	status, text, err := b.client.Post(ctx, b.settings.Before.URL, header, body)
-	if err != nil {
-		return nil, err
-	}
-	response := &hookResponse{}
-	if status < 200 || status > 299 {
-		return nil, fmt.Errorf("it has answered with status %d", status)
-	}
-	if len(text) == 0 {
-		return response, nil
-	}
-	return response, json.Unmarshal(text, response)
+	return d
 }
 
 var errBadReplacement = errors.New("its answer has no message that could be sent")

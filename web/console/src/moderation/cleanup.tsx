@@ -9,6 +9,7 @@ import { Notice } from "../ui/notice.js";
 export interface Cleanup {
   done?: boolean;
   chats?: number;
+  total_chats?: number;
   messages?: number;
   reactions?: number;
   reports?: number;
@@ -49,14 +50,14 @@ export function CleanupProgress({
   useEffect(() => {
     if (ended) refresh();
   }, [ended]);
-  const { done, chats, messages, reactions, reports, error } =
+  const { done, chats, total_chats, messages, reactions, reports, error } =
     followed ?? known;
   return (
     <div role="status">
       <small>
-        {done ? "Cleaned up." : "Cleaning up…"} Chats: {count(chats)}. Messages
-        removed: {count(messages)}. Reactions removed: {count(reactions)}.
-        Reports closed: {count(reports)}.
+        {done ? "Cleaned up." : "Cleaning up…"} Chats: {count(chats)} of{" "}
+        {count(total_chats)}. Messages removed: {count(messages)}. Reactions
+        removed: {count(reactions)}. Reports closed: {count(reports)}.
       </small>
       {error && !done && <Notice tone="bad">{error}. It is retried.</Notice>}
     </div>
