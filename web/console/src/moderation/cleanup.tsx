@@ -55,9 +55,10 @@ export function CleanupProgress({
   return (
     <div role="status">
       <small>
-        {done ? "Cleaned up." : "Cleaning up…"} Chats: {count(chats)} of{" "}
-        {count(total_chats)}. Messages removed: {count(messages)}. Reactions
-        removed: {count(reactions)}. Reports closed: {count(reports)}.
+        {done ? "Cleaned up." : "Cleaning up…"} Chats: {count(chats)}
+        {total_chats ? ` of ${count(total_chats)}` : ""}. Messages removed:{" "}
+        {count(messages)}. Reactions removed: {count(reactions)}. Reports
+        closed: {count(reports)}.
       </small>
       {error && !done && <Notice tone="bad">{error}. It is retried.</Notice>}
     </div>
