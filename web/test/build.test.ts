@@ -27,9 +27,11 @@ test.for([
   }
 });
 
-test("all of the client, with protobuf, is below 60 KB gzipped", async () => {
+// Protobuf's runtime and its descriptor of the protocol cost 24 KB more than a codec and descriptors of our own.
+// Those depended on the library's internals, and broke with a version that the package accepts.
+test("all of the client, with protobuf, is below 90 KB gzipped", async () => {
   const all = await bundle(`export * from "@quorate/client"`, { minify: true });
-  expect(gzipSync(all).length).toBeLessThan(60_000);
+  expect(gzipSync(all).length).toBeLessThan(90_000);
 });
 
 test("a page gets only what it imports", async () => {

@@ -1,8 +1,7 @@
-import { create, type MessageInitShape } from "@bufbuild/protobuf";
+import { create, fromBinary, type MessageInitShape } from "@bufbuild/protobuf";
 import { abortWith, reasonOf, throwIfAborted } from "./abort.js";
 import { cachesOf, reached } from "./cache.js";
 import type { Client } from "./client.js";
-import { decode } from "./codec.js";
 import { QuorateError, asError, errorOf, needsUpgrade } from "./errors.js";
 import { encodeRequest } from "./frames.js";
 import {
@@ -232,7 +231,7 @@ export class Actions extends Live {
   }
 
   #start(record: StoredAction, restored: boolean, wait?: boolean): Queued {
-    const { op } = decode(RequestSchema, record.request);
+    const { op } = fromBinary(RequestSchema, record.request);
     const action: Queued = {
       ...record,
       op,
@@ -326,7 +325,7 @@ export class Actions extends Live {
   async #rebase(op: Effect, base: Uint8Array): Promise<Uint8Array> {
     const value = { ...(op.value as EditMessage) };
     const found = await this.#message(value);
-    if (hasEdit(found, decode(RequestSchema, base).op))
+    if (hasEdit(found, fromBinary(RequestSchema, base).op))
       value.ifEditedMillis = found!.editedMillis;
     return encodeRequest({ op: { case: "editMessage", value } });
   }

@@ -1,4 +1,9 @@
-import type { MessageInitShape } from "@bufbuild/protobuf";
+import {
+  create,
+  fromBinary,
+  toBinary,
+  type MessageInitShape,
+} from "@bufbuild/protobuf";
 import {
   BinaryReader,
   BinaryWriter,
@@ -6,7 +11,7 @@ import {
   configureTextEncoding,
   getTextEncoding,
 } from "@bufbuild/protobuf/wire";
-import { decode, encode } from "./codec.js";
+import { completeMessage } from "./complete-message.js";
 import {
   ClientFrameSchema,
   RequestSchema,
@@ -15,7 +20,7 @@ import {
 } from "./gen/quorate_pb.js";
 import { decodeUtf8 } from "./utf8.js";
 
-// TextDecoder drops a leading U+FEFF, which would change an id or shift a stream's text.
+// Protobuf 2.13 drops a leading U+FEFF, which would change an id or shift a stream's text.
 const usual = getTextEncoding();
 configureTextEncoding({
   ...usual,
@@ -32,14 +37,17 @@ export const maxPayloadBytes = 16 * 1024 - 34;
 export function frame(
   body: MessageInitShape<typeof ClientFrameSchema>["body"],
 ): Uint8Array<ArrayBuffer> {
-  return new BinaryWriter().bytes(encode(ClientFrameSchema, { body })).finish();
+  const message = create(ClientFrameSchema, { body });
+  return new BinaryWriter()
+    .bytes(toBinary(ClientFrameSchema, message))
+    .finish();
 }
 
 /** Encodes fields of a request. Two such encodings in a row are one of all their fields. */
 export function encodeRequest(
   fields: MessageInitShape<typeof RequestSchema>,
 ): Uint8Array {
-  return encode(RequestSchema, fields);
+  return toBinary(RequestSchema, completeMessage(RequestSchema, fields));
 }
 
 /** Frames a request whose operation was encoded when it was started. */
@@ -63,7 +71,7 @@ export function serverFrames(message: Uint8Array): ServerFrame[] {
   const reader = new BinaryReader(message);
   const frames = [];
   while (reader.pos < reader.len)
-    frames.push(decode(ServerFrameSchema, reader.bytes()));
+    frames.push(fromBinary(ServerFrameSchema, reader.bytes()));
   return frames;
 }
 

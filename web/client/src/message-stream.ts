@@ -1,4 +1,4 @@
-import { encode } from "./codec.js";
+import { toBinary } from "@bufbuild/protobuf";
 import { throwIfAborted } from "./abort.js";
 import { closedByCaller } from "./errors.js";
 import {
@@ -113,7 +113,7 @@ export class MessageQueue implements MessageStream {
       else if (cursor === this.received) return;
     }
     const bytes =
-      encode(NewMessagesSchema, event).length +
+      toBinary(NewMessagesSchema, event).length +
       (1 + messages.length) * messageOverhead;
     this.#batches.push([{ messages, cursor, gap }, bytes]);
     this.#bytes += bytes;

@@ -1,4 +1,4 @@
-import { decode } from "./codec.js";
+import { fromBinary } from "@bufbuild/protobuf";
 import { encodeRequest } from "./frames.js";
 import { RequestSchema } from "./gen/quorate_pb.js";
 import { conversationsOf, type Effect } from "./overlay.js";
@@ -11,7 +11,7 @@ import type { StoredAction } from "./store.js";
 export function supersede(record: StoredAction, newer: Effect): StoredAction[] {
   let old: Effect;
   try {
-    old = decode(RequestSchema, record.request).op;
+    old = fromBinary(RequestSchema, record.request).op;
   } catch {
     return [record]; // reading it reports the damage
   }

@@ -1,15 +1,12 @@
 import {
   ScalarType,
   create,
-  createFileRegistry,
   equals,
   fromBinary,
   toBinary,
   type DescField,
-  type DescFile,
   type DescMessage,
 } from "@bufbuild/protobuf";
-import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import {
   MessageSchema,
   file_quorate,
@@ -17,7 +14,7 @@ import {
   toPlain,
 } from "@quorate/client";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { decode, encode } from "../../client/src/codec.js";
+import { completeMessage } from "../../client/src/complete-message.js";
 import { decodeUtf8, encodeUtf8 } from "../../client/src/utf8.js";
 
 const samples: Partial<Record<ScalarType, unknown>> = {
@@ -52,51 +49,17 @@ function filled(schema: DescMessage, depth: number) {
   return create(schema, fields);
 }
 
-test("the unpacked descriptor is what protobuf would decode", () => {
-  const bytes = toBinary(FileDescriptorProtoSchema, file_quorate.proto);
-  expect(file_quorate.proto).toEqual(
-    fromBinary(FileDescriptorProtoSchema, bytes),
-  );
-});
-
-test("the linked descriptors are those of protobuf's registry", () => {
-  // Each descriptor becomes a flat object, in which other descriptors are their names.
-  const flatten = (file: DescFile) =>
-    [
-      file,
-      ...file.enums.flatMap((one) => [one, ...one.values]),
-      ...file.messages.flatMap((one) => [one, ...one.oneofs, ...one.fields]),
-    ].map((desc): unknown =>
-      JSON.parse(
-        JSON.stringify(
-          { ...desc, proto: desc.proto.name },
-          (key, value?: { proto?: object; toString(): string }) =>
-            typeof value === "function"
-              ? "function"
-              : key && value?.proto
-                ? value.toString()
-                : value,
-        ),
-      ),
-    );
-  const { proto } = file_quorate;
-  expect(flatten(file_quorate)).toEqual(
-    flatten(createFileRegistry(proto, () => undefined).getFile(proto.name)!),
-  );
-});
-
-test("the codec agrees with protobuf's on every message, also one that is repeated or has an unknown field", () => {
+test("completing a message loses nothing, not even an unknown field", () => {
   for (const schema of file_quorate.messages)
     for (const depth of [0, 1, 2]) {
-      const message = filled(schema, depth);
-      const bytes = toBinary(schema, message);
-      expect(encode(schema, message), schema.name).toEqual(bytes);
-      const more = Uint8Array.of(...bytes, 0xf8, 0x7f, 1, ...bytes);
-      const wanted = fromBinary(schema, more);
-      expect(decode(schema, more)).toStrictEqual(wanted);
-      expect(encode(schema, wanted)).toEqual(toBinary(schema, wanted));
-      if (bytes.length > 0)
-        expect(() => decode(schema, bytes.slice(0, -1))).toThrow();
+      const bytes = toBinary(schema, filled(schema, depth));
+      const message = fromBinary(
+        schema,
+        Uint8Array.of(...bytes, 0xf8, 0x7f, 1),
+      );
+      expect(completeMessage(schema, message), schema.name).toStrictEqual(
+        message,
+      );
     }
 });
 

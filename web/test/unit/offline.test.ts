@@ -33,15 +33,12 @@ const recordOf = (body: string, seqs = [15n, 16n]) => ({
   more: false,
 });
 
-/** What the client of release 0cf5fcdd has written. */
-const releasedDisk = () =>
+/** What the client of a release has written. */
+const releasedDisk = (name = "store-0cf5fcdd") =>
   new Map(
     Object.entries(
       JSON.parse(
-        readFileSync(
-          `${import.meta.dirname}/testdata/store-0cf5fcdd.json`,
-          "utf8",
-        ),
+        readFileSync(`${import.meta.dirname}/testdata/${name}.json`, "utf8"),
       ) as Record<string, string>,
     ),
   );
@@ -89,6 +86,34 @@ test("a store of release 0cf5fcdd opens whole, also after its conversion", async
       expect.objectContaining({ clientId }),
     );
   }
+});
+
+// That release had a codec of its own, which encoded the actions and took the draft's plain object inside a message.
+test("the outbox of release a756d0e0 is sent whole", async () => {
+  const { outbox, connect } = await start(
+    storeOn(releasedDisk("outbox-a756d0e0")),
+  );
+  const node = await connect({
+    serverMillis: BigInt(outbox.unsent[0]!.millis + hour),
+  });
+  const sent: Record<string, unknown> = {};
+  for (let round = 0; round < 3; round++)
+    for (const request of await node.take()) {
+      sent[request.op.case!] = request.op.value;
+      if (request.op.case !== "sendMessage") await node.answer(request);
+    }
+  expect(sent).toMatchObject({
+    sendMessage: {
+      elements: [{ what: { case: "location", value: { latitude: 1.5 } } }],
+    },
+    setChats: {
+      conversations: ["tea"],
+      pinned: false,
+      draft: "孙😀",
+      mark: 2n ** 63n,
+    },
+    react: { conversation: "tea", id: "m", emoji: "👍" },
+  });
 });
 
 test("the paged format stays readable", async () => {
