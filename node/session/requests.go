@@ -5,10 +5,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// handleRequest passes a request to the backend, or refuses it if too many are in flight.
+// handleRequest passes a request to the backend, or refuses it if too many are in flight. A request to close the session
+// is never refused, because the client that quits cannot repeat it, and its will would be sent.
 func (s *Session) handleRequest(req *pb.Request) {
+	_, closes := req.GetOp().(*pb.Request_CloseSession)
 	s.q.Lock()
-	full := int(s.inFlight) >= s.opts.MaxInFlight
+	full := !closes && int(s.inFlight) >= s.opts.MaxInFlight
 	if !full {
 		s.inFlight++
 	}
@@ -18,7 +20,7 @@ func (s *Session) handleRequest(req *pb.Request) {
 			wire.Errorf(wire.CodeLimit, "", "%d requests are in flight, wait for their answers", s.opts.MaxInFlight))}))
 		return
 	}
-	if _, ok := req.GetOp().(*pb.Request_CloseSession); ok {
+	if closes {
 		s.SignOut(req) // handled here, so that no Backend has to implement it
 		return
 	}

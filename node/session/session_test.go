@@ -187,6 +187,11 @@ func TestInFlightLimit(t *testing.T) {
 		if n.doneCount() != 6 {
 			t.Errorf("%d were done", n.doneCount())
 		}
+		p.ask(7, "hold")
+		p.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: &pb.Request{Id: 8, Op: &pb.Request_CloseSession{}}}})
+		if r := p.next().GetResponse(); r.GetId() != 8 || r.GetDone() == nil {
+			t.Errorf("closing at the limit is answered %v", r)
+		}
 	})
 }
 
