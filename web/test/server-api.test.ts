@@ -274,7 +274,6 @@ test("the server needs no other field, except under a condition", async () => {
     "PrepareForward.merge", // for several messages
     "ReadLog.log", // for the app
     "Report.conversation", // or user
-    "Report.id",
     "Report.user",
     "ScheduleMessage.message", // for a new one
     "ScheduleMessage.send_millis",

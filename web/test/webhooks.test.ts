@@ -66,6 +66,7 @@ async function receive(): Promise<Delivery[]> {
       "events.webhook": url,
       "events.types": "all people",
       "events.before": url,
+      "events.before.texts": "all",
       "events.secret": secret,
       "push.withdraw": "on",
       "push.notice":

@@ -1,7 +1,7 @@
 // Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).
 import{$a as Ja,Aa as dl,B as Qa,Ba as cg,C as Op,D as zp,Da as sg,Ea as rg,F as qp,G as Du,Ga as ea,Ha as ir,I as rl,J as xu,Ja as fg,K as Dp,L as xp,La as gl,M as Up,Ma as ka,Pa as Yu,Qa as mg,Ra as dg,
 Sa as pg,Ta as gg,Ua as hg,Va as vg,Wa as yg,Xa as bg,Y as wp,Ya as Ng,Za as _,_ as Hp,_a as Tg,aa as Lp,b as pp,bb as Cg,c as gp,ca as _p,e as ai,ea as Uu,f as zu,fa as Bp,g as Ie,ga as Gp,ha as Vp,i as hp,
-k as vp,ma as Yp,o as yp,p as bp,pa as wu,s as ja,t as F,ta as kp,u as Cp,ua as Kp,v as Mp,va as Jp,w as ne,wa as Fp,x as Ep,y as Ap,ya as Pp,za as $p}from"./chunk-ZOBMAQFT.js";import{b as Ka}from"./chunk-ROZSPHGE.js";
+k as vp,ma as Yp,o as yp,p as bp,pa as wu,s as ja,t as F,ta as kp,u as Cp,ua as Kp,v as Mp,va as Jp,w as ne,wa as Fp,x as Ep,y as Ap,ya as Pp,za as $p}from"./chunk-H5R35O7D.js";import{b as Ka}from"./chunk-ROZSPHGE.js";
 import{a as ar,b as Rp,c as sl,d as qu,e as Ip,f as Wp,g as Gu,h as Za,i as tg,j as eg,k as ng,l as lg,m as ag,n as og,o as ig,p as oi,q as ug,r as ve,s as Vu}from"./chunk-34UASOH6.js";import{b as V,
 c as fl,d as Qp,e as _u,f as Be,g as Zp,h as Bu,i as Xa,j as Hn,k as Ee,l as ta}from"./chunk-5UMZJDGA.js";import{a as jp,b as R,c as J,d as G,e as D,f as Lu,g as Xp,i as ml}from"./chunk-N6YZOILC.js";
 import{a as ju,b as ii,d as Qu,e as Sg}from"./chunk-T664J33E.js";import{b as Sp,f as Np,i as Tp,k as pl,l as xt}from"./chunk-QTRD5BTF.js";import{a as Hu}from"./chunk-YZXI5BQT.js";import{

@@ -65,7 +65,7 @@ export function Members({
     group &&
     info.kind !== Kind.SYSTEM &&
     !conversation.includes("~") &&
-    !rights.may("destroy");
+    rights.role !== Role.OWNER;
   const stays = rights.denial("leave")?.reason === "ownerStays";
   return (
     <div className="qr-column qr-members">
