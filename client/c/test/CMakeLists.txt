@@ -13,7 +13,8 @@ else()
   target_compile_options(quorate PUBLIC -g1 -fsanitize=address,undefined -fno-sanitize-recover=all)
   # With vm.mmap_rnd_bits=32, a PIE is sometimes loaded where GCC 12's sanitizer wants its heap, and crashes at the start.
   target_link_options(quorate PUBLIC -fsanitize=address,undefined -no-pie)
-  add_executable(unit_test main.c codec_test.c connection_test.c resolver_test.c stream_test.c fuzz.c fake_node.c)
+  add_executable(unit_test
+    main.c codec_test.c connection_test.c header_test.c resolver_test.c stream_test.c fuzz.c fake_node.c)
 
   enable_language(CXX)
   add_executable(driver driver.cpp)

@@ -31,6 +31,9 @@ static void wrong_options(void) {
   quorate_client_free(client);
 }
 
+// A program may use the macro of earlier releases.
+QUORATE_API const char *quorate_code_name(int32_t code);
+
 // Compiled programs depend on these.
 static void stable_layout(void) {
   CHECK(sizeof(quorate_error) == 384 && offsetof(quorate_error, text) == 64);

@@ -16,11 +16,17 @@
 #include "schema.g.h"
 
 #if !defined(QUORATE_EXPORTS)
-#define QUORATE_API
+#define QUORATE_PUBLIC
 #elif defined(_WIN32)
-#define QUORATE_API __declspec(dllexport)
+#define QUORATE_PUBLIC __declspec(dllexport)
 #else
-#define QUORATE_API __attribute__((visibility("default")))
+#define QUORATE_PUBLIC __attribute__((visibility("default")))
+#endif
+
+// The former name of QUORATE_PUBLIC, for programs that use it. The library must not: Unreal's build defines this name
+// for a module called Quorate.
+#ifndef QUORATE_API
+#define QUORATE_API QUORATE_PUBLIC
 #endif
 
 #ifdef __cplusplus
@@ -34,36 +40,36 @@ extern "C" {
 typedef struct quorate_message quorate_message;
 
 // Both return NULL without memory, or for an unknown type. Every function accepts a NULL message.
-QUORATE_API quorate_message *quorate_message_new(uint32_t type);
-QUORATE_API quorate_message *quorate_message_copy(const quorate_message *message);
-QUORATE_API void quorate_message_free(quorate_message *message);
-QUORATE_API uint32_t quorate_message_type(const quorate_message *message);
+QUORATE_PUBLIC quorate_message *quorate_message_new(uint32_t type);
+QUORATE_PUBLIC quorate_message *quorate_message_copy(const quorate_message *message);
+QUORATE_PUBLIC void quorate_message_free(quorate_message *message);
+QUORATE_PUBLIC uint32_t quorate_message_type(const quorate_message *message);
 
 // Returns the length of a list. For any other field, 1 means that it is present.
-QUORATE_API size_t quorate_count(const quorate_message *message, uint32_t field);
+QUORATE_PUBLIC size_t quorate_count(const quorate_message *message, uint32_t field);
 // Returns the field that is set in the message's oneof, or 0.
-QUORATE_API uint32_t quorate_which(const quorate_message *message);
+QUORATE_PUBLIC uint32_t quorate_which(const quorate_message *message);
 
 // Getters return 0, "" or a NULL message for a field that is absent or of another type. Pointers last until the field
 // changes. Booleans and enums are integers, and a uint64 keeps its bits. Strings and bytes are followed by a NUL.
-QUORATE_API int64_t quorate_get_int(const quorate_message *message, uint32_t field);
-QUORATE_API const char *quorate_get_string(const quorate_message *message, uint32_t field);
-QUORATE_API const quorate_message *quorate_get_message(const quorate_message *message, uint32_t field);
+QUORATE_PUBLIC int64_t quorate_get_int(const quorate_message *message, uint32_t field);
+QUORATE_PUBLIC const char *quorate_get_string(const quorate_message *message, uint32_t field);
+QUORATE_PUBLIC const quorate_message *quorate_get_message(const quorate_message *message, uint32_t field);
 // These read an element of a list, or with index 0 any other field. size may be NULL.
-QUORATE_API int64_t quorate_int_at(const quorate_message *message, uint32_t field, size_t index);
-QUORATE_API double quorate_double_at(const quorate_message *message, uint32_t field, size_t index);
-QUORATE_API const char *quorate_bytes_at(const quorate_message *message, uint32_t field, size_t index, size_t *size);
-QUORATE_API const quorate_message *quorate_message_at(const quorate_message *message, uint32_t field, size_t index);
+QUORATE_PUBLIC int64_t quorate_int_at(const quorate_message *message, uint32_t field, size_t index);
+QUORATE_PUBLIC double quorate_double_at(const quorate_message *message, uint32_t field, size_t index);
+QUORATE_PUBLIC const char *quorate_bytes_at(const quorate_message *message, uint32_t field, size_t index, size_t *size);
+QUORATE_PUBLIC const quorate_message *quorate_message_at(const quorate_message *message, uint32_t field, size_t index);
 
 // These set a field, or append to a list. The message remembers a wrong field, a number out of range, a string that is
 // not UTF-8 and a lack of memory, and its request then fails with an error that names the field.
-QUORATE_API void quorate_put_int(quorate_message *message, uint32_t field, int64_t value);
-QUORATE_API void quorate_put_double(quorate_message *message, uint32_t field, double value);
-QUORATE_API void quorate_put_string(quorate_message *message, uint32_t field, const char *value);
-QUORATE_API void quorate_put_bytes(quorate_message *message, uint32_t field, const void *data, size_t size);
+QUORATE_PUBLIC void quorate_put_int(quorate_message *message, uint32_t field, int64_t value);
+QUORATE_PUBLIC void quorate_put_double(quorate_message *message, uint32_t field, double value);
+QUORATE_PUBLIC void quorate_put_string(quorate_message *message, uint32_t field, const char *value);
+QUORATE_PUBLIC void quorate_put_bytes(quorate_message *message, uint32_t field, const void *data, size_t size);
 // Puts a copy of value, or an empty message if that is NULL. The result belongs to its parent, and may be changed.
-QUORATE_API quorate_message *quorate_put_message(quorate_message *message, uint32_t field,
-                                                 const quorate_message *value);
+QUORATE_PUBLIC quorate_message *quorate_put_message(quorate_message *message, uint32_t field,
+                                                    const quorate_message *value);
 
 // ---- Errors
 
@@ -78,7 +84,7 @@ typedef struct quorate_error {
 } quorate_error;
 
 // Returns a name such as "not_member".
-QUORATE_API const char *quorate_code_name(int32_t code);
+QUORATE_PUBLIC const char *quorate_code_name(int32_t code);
 
 // ---- The host's network
 
@@ -152,21 +158,21 @@ typedef struct quorate_options {
 } quorate_options;
 
 // Returns NULL if the options are wrong, and then fills error unless that is NULL. The first poll connects.
-QUORATE_API quorate_client *quorate_client_new(const quorate_options *options, quorate_error *error);
+QUORATE_PUBLIC quorate_client *quorate_client_new(const quorate_options *options, quorate_error *error);
 // Ends the client at once, and runs the outstanding callbacks with "closed". Inside a callback, this happens at the end
 // of the poll. Unless quorate_close has finished, the cluster may treat the session as lost and send its will.
-QUORATE_API void quorate_client_free(quorate_client *client);
+QUORATE_PUBLIC void quorate_client_free(quorate_client *client);
 // Sends, receives and runs callbacks. Call it in every frame of a game, or every 10 to 50 ms.
-QUORATE_API quorate_state quorate_poll(quorate_client *client);
+QUORATE_PUBLIC quorate_state quorate_poll(quorate_client *client);
 // Answers on_token. NULL reports a failure, and the client asks again after a backoff.
-QUORATE_API void quorate_provide_token(quorate_client *client, const char *token);
+QUORATE_PUBLIC void quorate_provide_token(quorate_client *client, const char *token);
 // Drops the connection and skips the backoff. Call it when the network has changed.
-QUORATE_API void quorate_reconnect(quorate_client *client);
+QUORATE_PUBLIC void quorate_reconnect(quorate_client *client);
 // Fails all tasks with "closed", and tells the node. Poll until QUORATE_ENDED, which takes at most two seconds.
-QUORATE_API void quorate_close(quorate_client *client);
+QUORATE_PUBLIC void quorate_close(quorate_client *client);
 // Returns the session's quorate_Welcome, with its user and node, or NULL while there is none. It lasts until the next
 // poll.
-QUORATE_API const quorate_message *quorate_welcome(const quorate_client *client);
+QUORATE_PUBLIC const quorate_message *quorate_welcome(const quorate_client *client);
 
 // ---- Tasks
 
@@ -179,52 +185,52 @@ typedef uint64_t quorate_task;
 typedef void (*quorate_callback)(void *context, const quorate_message *result, const quorate_error *error);
 
 // Ends a task with "closed", unless it is over. A command that was sent may still run once.
-QUORATE_API void quorate_cancel(quorate_client *client, quorate_task task);
+QUORATE_PUBLIC void quorate_cancel(quorate_client *client, quorate_task task);
 // Ends a task with "unavailable" after that time. Without this, a call retries until it has a response.
-QUORATE_API void quorate_set_timeout(quorate_client *client, quorate_task task, uint32_t millis);
+QUORATE_PUBLIC void quorate_set_timeout(quorate_client *client, quorate_task task, uint32_t millis);
 
 // Waits for a session, by default for 30 seconds. The result is its quorate_Welcome. Other tasks need not wait for it.
-QUORATE_API quorate_task quorate_ready(quorate_client *client, quorate_callback callback, void *context);
+QUORATE_PUBLIC quorate_task quorate_ready(quorate_client *client, quorate_callback callback, void *context);
 
 // Sends any request, such as a quorate_SendMessage. Commands to one conversation go out in order, and run once.
 // EnterRoom, WatchPeople and SetForeground hold across reconnects. Reads are strong unless they have at_least_offset.
-QUORATE_API quorate_task quorate_call(quorate_client *client, const quorate_message *request, quorate_callback callback,
-                                      void *context);
+QUORATE_PUBLIC quorate_task quorate_call(quorate_client *client, const quorate_message *request,
+                                         quorate_callback callback, void *context);
 
 #define QUORATE_FROM_END (-1)
 
 // Streams a conversation's log after an offset, or with "" the user's own. The first result is a quorate_SubscribedLog.
 // Each quorate_LogEntry follows once, in order and without gaps. It ends with "not_member" if the user loses access,
 // and with "start_over" if the offset is no longer kept. A second stream of one log fails with "exists".
-QUORATE_API quorate_task quorate_subscribe(quorate_client *client, const char *conversation, int64_t after,
-                                           quorate_callback callback, void *context);
+QUORATE_PUBLIC quorate_task quorate_subscribe(quorate_client *client, const char *conversation, int64_t after,
+                                              quorate_callback callback, void *context);
 
 // Streams a live room, as a viewer: its whole quorate_RoomState at first and after each change, and each new
 // quorate_LogEntry. It counts as the subscription to that log.
-QUORATE_API quorate_task quorate_open_room(quorate_client *client, const char *conversation, quorate_callback callback,
-                                           void *context);
+QUORATE_PUBLIC quorate_task quorate_open_room(quorate_client *client, const char *conversation,
+                                              quorate_callback callback, void *context);
 
 // Streams quorate_NewMessages of all the user's chats, after a stored cursor or with NULL from now. A client has one.
-QUORATE_API quorate_task quorate_watch_messages(quorate_client *client, const char *cursor, quorate_callback callback,
-                                                void *context);
+QUORATE_PUBLIC quorate_task quorate_watch_messages(quorate_client *client, const char *cursor,
+                                                   quorate_callback callback, void *context);
 
 // Streams the chat list. request is a quorate_WatchChats with limit and archive, or NULL. Each result is a
 // quorate_ChatsChanged with all loaded chats in order. Its "next" is empty at the end of the list. A client has one.
-QUORATE_API quorate_task quorate_watch_chats(quorate_client *client, const quorate_message *request,
-                                             quorate_callback callback, void *context);
+QUORATE_PUBLIC quorate_task quorate_watch_chats(quorate_client *client, const quorate_message *request,
+                                                quorate_callback callback, void *context);
 // Adds a page to the chat list, unless one is on its way.
-QUORATE_API void quorate_load_more_chats(quorate_client *client);
+QUORATE_PUBLIC void quorate_load_more_chats(quorate_client *client);
 
 // These move a file's bytes, and so show the progress. Returning false fails the transfer with "invalid".
 typedef bool (*quorate_reader)(void *context, uint64_t offset, void *buffer, size_t size);
 typedef bool (*quorate_writer)(void *context, const void *data, size_t size);
 
 // Uploads the file of a quorate_BeginUpload, whose key may be empty. The result is the quorate_Element to send.
-QUORATE_API quorate_task quorate_upload(quorate_client *client, const quorate_message *request, quorate_reader reader,
-                                        quorate_callback callback, void *context);
+QUORATE_PUBLIC quorate_task quorate_upload(quorate_client *client, const quorate_message *request,
+                                           quorate_reader reader, quorate_callback callback, void *context);
 // Writes each byte of a file once, in order. The result is its quorate_FileLink.
-QUORATE_API quorate_task quorate_download(quorate_client *client, const char *conversation, const char *file_id,
-                                          quorate_writer writer, quorate_callback callback, void *context);
+QUORATE_PUBLIC quorate_task quorate_download(quorate_client *client, const char *conversation, const char *file_id,
+                                             quorate_writer writer, quorate_callback callback, void *context);
 
 #ifdef __cplusplus
 }
