@@ -1,7 +1,13 @@
 // The default network outside Windows. libcurl resolves names, and does TLS, proxies and HTTP.
+#ifndef _GNU_SOURCE
+#define _GNU_SOURCE  // NOLINT(bugprone-reserved-identifier): glibc's switch for dladdr
+#endif
 #include <curl/curl.h>
 #include <stdlib.h>
 #include <string.h>
+#ifndef _WIN32
+#include <dlfcn.h>
+#endif
 
 #include "error.h"
 #include "platform.h"
@@ -148,6 +154,22 @@ static size_t read_connection(void *connection, void *buffer, size_t capacity, q
   return qr_take(&self->body, buffer, capacity);
 }
 
+// A DNS lookup can outlive its client, on a thread that runs libcurl's code. If an engine then unloaded the plugin and
+// libcurl with it, that thread would crash. Waiting for the lookup would freeze the game, so the module that contains
+// libcurl stays until the process ends. This cannot be left to the close, which may run in a destructor during the
+// unload. It fails harmlessly if libcurl is part of the executable.
+static void keep_libcurl_loaded(void) {
+  // The address of a function may be that of a stub in the caller's module.
+  const void *address = curl_version_info(CURLVERSION_NOW)->version;
+#ifdef _WIN32
+  GetModuleHandleExA(GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS | GET_MODULE_HANDLE_EX_FLAG_PIN, address, &(HMODULE){0});
+#else
+  Dl_info info;
+  void *module = dladdr(address, &info) ? dlopen(info.dli_fname, RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE) : NULL;
+  if (module) dlclose(module);
+#endif
+}
+
 bool qr_default_transport(quorate_transport *transport, const char *ca_file, quorate_error *error) {
   *error = qr_error(QUORATE_CODE_INTERNAL, "libcurl does not start");
   qr_network *network = calloc(1, sizeof *network);
@@ -156,6 +178,7 @@ bool qr_default_transport(quorate_transport *transport, const char *ca_file, quo
     free(network);
     return false;
   }
+  keep_libcurl_loaded();
   *transport =
       (quorate_transport){sizeof *transport, network, open_connection, send_message, read_connection, close_connection};
   network->multi = curl_multi_init();

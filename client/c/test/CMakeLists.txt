@@ -12,9 +12,19 @@ elseif(QUORATE_FUZZ)
 else()
   target_compile_options(quorate PUBLIC -g1 -fsanitize=address,undefined -fno-sanitize-recover=all)
   # With vm.mmap_rnd_bits=32, a PIE is sometimes loaded where GCC 12's sanitizer wants its heap, and crashes at the start.
-  target_link_options(quorate PUBLIC -fsanitize=address,undefined -no-pie)
+  target_link_options(quorate PUBLIC
+    -fsanitize=address,undefined $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
   add_executable(unit_test
     main.c codec_test.c connection_test.c header_test.c resolver_test.c stream_test.c fuzz.c fake_node.c)
+
+  # The engine links neither the client nor libcurl, so that unloading the plugin can unmap both.
+  find_package(Threads REQUIRED)
+  add_library(unload_plugin MODULE unload_plugin.c)
+  add_executable(unload_engine unload_engine.c)
+  set_target_properties(unload_engine PROPERTIES LINK_LIBRARIES "Threads::Threads;${CMAKE_DL_LIBS}" ENABLE_EXPORTS ON)
+  target_compile_options(unload_engine PRIVATE $<TARGET_PROPERTY:quorate,INTERFACE_COMPILE_OPTIONS>)
+  target_link_options(unload_engine PRIVATE $<TARGET_PROPERTY:quorate,INTERFACE_LINK_OPTIONS>)
+  add_dependencies(unit_test unload_engine unload_plugin)
 
   enable_language(CXX)
   add_executable(driver driver.cpp)

@@ -5,6 +5,7 @@
 // Also writes the fuzzer's seeds, unless corpus is NULL.
 void test_codec(const char *vectors, const char *corpus);
 void test_connection(void);
-void test_resolver(void);
+// program is the path of unit_test.
+void test_resolver(const char *program);
 void test_streams(void);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
