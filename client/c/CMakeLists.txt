@@ -23,8 +23,9 @@ set_target_properties(quorate PROPERTIES
 
 if(QUORATE_TRANSPORT STREQUAL "curl")
   find_package(CURL 7.66 REQUIRED)
+  find_package(Threads REQUIRED)
   target_sources(quorate PRIVATE src/sha1.c src/transport_curl.c src/websocket.c)
-  target_link_libraries(quorate PRIVATE CURL::libcurl ${CMAKE_DL_LIBS})
+  target_link_libraries(quorate PRIVATE CURL::libcurl Threads::Threads ${CMAKE_DL_LIBS})
 elseif(QUORATE_TRANSPORT STREQUAL "winhttp")
   target_sources(quorate PRIVATE src/transport_winhttp.c)
   target_link_libraries(quorate PRIVATE winhttp)

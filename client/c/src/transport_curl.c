@@ -7,6 +7,8 @@
 #include <string.h>
 #ifndef _WIN32
 #include <dlfcn.h>
+#include <errno.h>
+#include <signal.h>
 #endif
 
 #include "error.h"
@@ -31,6 +33,43 @@ typedef struct qr_connection {
   qr_websocket socket;
   qr_buffer body;
 } qr_connection;
+
+// OpenSSL's write to a lost connection raises SIGPIPE in some versions of libcurl, such as 7.81, and that ends the
+// process. Reading and closing write too. Without CURLOPT_NOSIGNAL, libcurl would swap the handler of the whole
+// process, which races with other threads. So every call that can reach a socket runs with the signal blocked on its
+// thread.
+#if defined(_WIN32) || defined(SO_NOSIGPIPE) || (defined(__ANDROID__) && __ANDROID_API__ < 23)
+// Windows has no such signal, and libcurl sets SO_NOSIGPIPE where it exists. Old Android lacks sigtimedwait, and its
+// runtime blocks the signal.
+typedef int sigpipe_state;
+static sigpipe_state block_sigpipe(void) { return 0; }
+static void restore_sigpipe(sigpipe_state before) { (void)before; }
+#else
+typedef struct sigpipe_state {
+  bool blocked, pending;
+} sigpipe_state;
+
+static sigset_t only_sigpipe(void) {
+  sigset_t set;
+  sigemptyset(&set);
+  sigaddset(&set, SIGPIPE);
+  return set;
+}
+
+static sigpipe_state block_sigpipe(void) {
+  sigset_t set = only_sigpipe(), mask, pending;
+  pthread_sigmask(SIG_BLOCK, &set, &mask);
+  bool blocked = sigismember(&mask, SIGPIPE) == 1;
+  return (sigpipe_state){blocked, blocked && !sigpending(&pending) && sigismember(&pending, SIGPIPE) == 1};
+}
+
+// Discards the signal that libcurl has raised. One that was already pending belongs to the app.
+static void restore_sigpipe(sigpipe_state before) {
+  sigset_t set = only_sigpipe();
+  while (!before.pending && sigtimedwait(&set, NULL, &(struct timespec){0}) < 0 && errno == EINTR) continue;
+  if (!before.blocked) pthread_sigmask(SIG_UNBLOCK, &set, NULL);
+}
+#endif
 
 static size_t on_body(const char *data, size_t size, size_t count, void *context) {
   qr_connection *self = context;
@@ -65,8 +104,10 @@ static bool configure(qr_connection *self, const quorate_target *target, const c
 
 static void close_connection(void *connection) {
   qr_connection *self = connection;
+  sigpipe_state before = block_sigpipe();
   curl_multi_remove_handle(self->network->multi, self->easy);
   curl_easy_cleanup(self->easy);
+  restore_sigpipe(before);
   qr_websocket_clear(&self->socket);
   qr_buffer_clear(&self->body);
   free(self);
@@ -114,7 +155,9 @@ static bool send_message(void *connection, const void *data, size_t size) {
   qr_connection *self = connection;
   if (!self->socket.open || self->socket.out.size) return false;
   qr_websocket_send(&self->socket, data, size);
+  sigpipe_state before = block_sigpipe();
   flush_socket(self);
+  restore_sigpipe(before);
   return true;
 }
 
@@ -135,14 +178,7 @@ static size_t read_socket(qr_connection *self, void *buffer, size_t capacity, qu
   return qr_take(&socket->payload, buffer, capacity);
 }
 
-static size_t read_connection(void *connection, void *buffer, size_t capacity, quorate_read_status *status) {
-  qr_connection *self = connection;
-  if (self->paused && !self->body.size) {
-    self->paused = false;
-    curl_easy_pause(self->easy, CURLPAUSE_CONT);
-  }
-  if (!self->done && !self->body.size) perform(self->network);
-  if (self->is_socket) return read_socket(self, buffer, capacity, status);
+static size_t read_body(qr_connection *self, void *buffer, size_t capacity, quorate_read_status *status) {
   long code = 0;
   curl_off_t retry_after = 0;
   curl_easy_getinfo(self->easy, CURLINFO_RESPONSE_CODE, &code);
@@ -152,6 +188,20 @@ static size_t read_connection(void *connection, void *buffer, size_t capacity, q
   status->ended = self->done && !self->body.size;
   status->failure = self->result ? failure_of(self, self->result) : NULL;
   return qr_take(&self->body, buffer, capacity);
+}
+
+static size_t read_connection(void *connection, void *buffer, size_t capacity, quorate_read_status *status) {
+  qr_connection *self = connection;
+  sigpipe_state before = block_sigpipe();
+  if (self->paused && !self->body.size) {
+    self->paused = false;
+    curl_easy_pause(self->easy, CURLPAUSE_CONT);
+  }
+  if (!self->done && !self->body.size) perform(self->network);
+  size_t size =
+      self->is_socket ? read_socket(self, buffer, capacity, status) : read_body(self, buffer, capacity, status);
+  restore_sigpipe(before);
+  return size;
 }
 
 // A DNS lookup can outlive its client, on a thread that runs libcurl's code. If an engine then unloaded the plugin and
@@ -189,7 +239,9 @@ bool qr_default_transport(quorate_transport *transport, const char *ca_file, quo
 
 void qr_default_transport_free(void *context) {
   qr_network *network = context;
-  curl_multi_cleanup(network->multi);
+  sigpipe_state before = block_sigpipe();
+  curl_multi_cleanup(network->multi);  // closes the idle HTTP connections
+  restore_sigpipe(before);
   curl_slist_free_all(network->upload_headers);
   free(network->ca_file);
   free(network);

@@ -15,10 +15,10 @@ else()
   target_link_options(quorate PUBLIC
     -fsanitize=address,undefined $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
   add_executable(unit_test
-    main.c codec_test.c connection_test.c header_test.c resolver_test.c stream_test.c fuzz.c fake_node.c)
+    main.c codec_test.c connection_test.c header_test.c resolver_test.c stream_test.c transport_test.c fuzz.c fake_node.c)
+  target_link_libraries(unit_test crypto)
 
   # The engine links neither the client nor libcurl, so that unloading the plugin can unmap both.
-  find_package(Threads REQUIRED)
   add_library(unload_plugin MODULE unload_plugin.c)
   add_executable(unload_engine unload_engine.c)
   set_target_properties(unload_engine PROPERTIES LINK_LIBRARIES "Threads::Threads;${CMAKE_DL_LIBS}" ENABLE_EXPORTS ON)

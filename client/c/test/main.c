@@ -8,6 +8,7 @@ int main(int argc, char **argv) {
   test_connection();
   test_streams();
   test_codec(argv[1], argv[2]);
+  test_transport();
   test_resolver(argv[0]);
   puts("ok");
   return 0;

@@ -3,6 +3,8 @@
 // Threads: a client belongs to one thread at a time, and clients share nothing. No function waits for a node.
 // Callbacks run only inside quorate_poll and quorate_client_free, and may call any function here.
 //
+// Signals: the default network raises no SIGPIPE, and changes no signal handler.
+//
 // Ownership: functions copy their arguments. A callback borrows its arguments until it returns.
 //
 // ABI: constants keep their values, and structs grow only at the end. Those that you fill begin with their size.

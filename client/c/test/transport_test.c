@@ -1,0 +1,163 @@
+// The default transport against a socket on loopback.
+#include <arpa/inet.h>
+#include <openssl/evp.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "platform.h"
+#include "suites.h"
+
+typedef struct peer {
+  quorate_transport transport;
+  void *connection;
+  quorate_read_status status;
+  int listener, socket;
+  char request[1024];
+} peer;
+
+static bool raising;
+static int raised;
+static volatile sig_atomic_t delivered;
+
+// While raising is set, libcurl's I/O raises SIGPIPE. This stands for OpenSSL's writes under libcurl 7.81, which
+// happen when it sends, receives and closes. These functions replace those of libc.
+static void raise_sigpipe(void) {
+  if (!raising) return;
+  raised++;
+  raise(SIGPIPE);
+}
+
+ssize_t send(int socket, const void *data, size_t size, int flags) {
+  raise_sigpipe();
+  return sendto(socket, data, size, flags, NULL, 0);
+}
+
+ssize_t recv(int socket, void *buffer, size_t capacity, int flags) {
+  raise_sigpipe();
+  return recvfrom(socket, buffer, capacity, flags, NULL, NULL);
+}
+
+int close(int descriptor) {
+  struct sockaddr_in address = {0};
+  bool connected = !getpeername(descriptor, (struct sockaddr *)&address, &(socklen_t){sizeof address});
+  if (connected && address.sin_family == AF_INET) raise_sigpipe();
+  return (int)syscall(SYS_close, descriptor);
+}
+
+static bool is_readable(int socket) { return poll(&(struct pollfd){.fd = socket, .events = POLLIN}, 1, 1) > 0; }
+
+static size_t client_read(peer *self) {
+  char buffer[256];
+  return self->transport.read(self->connection, buffer, sizeof buffer, &self->status);
+}
+
+static void peer_write(const peer *self, const char *data, size_t size) {
+  CHECK(write(self->socket, data, size) == (ssize_t)size);
+}
+
+// Opens a connection, and reads its HTTP request. A NULL method asks for a WebSocket.
+static void peer_accept(peer *self, const char *method) {
+  *self = (peer){.listener = socket(AF_INET, SOCK_STREAM, 0)};
+  struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+  CHECK(!bind(self->listener, (struct sockaddr *)&address, sizeof address) && !listen(self->listener, 1));
+  CHECK(!getsockname(self->listener, (struct sockaddr *)&address, &(socklen_t){sizeof address}));
+  char url[64];
+  snprintf(url, sizeof url, "%s://127.0.0.1:%d/", method ? "http" : "ws", ntohs(address.sin_port));
+  CHECK(qr_default_transport(&self->transport, NULL, &(quorate_error){0}));
+  self->connection = self->transport.open(self->transport.context, &(quorate_target){.method = method, .url = url});
+  while (!is_readable(self->listener)) CHECK(!client_read(self) && !self->status.ended);
+  self->socket = accept(self->listener, NULL, NULL);
+  for (size_t size = 0; !strstr(self->request, "\r\n\r\n"); size++) {
+    while (!is_readable(self->socket)) CHECK(!client_read(self) && !self->status.ended);
+    CHECK(size + 1 < sizeof self->request && read(self->socket, self->request + size, 1) == 1);
+  }
+}
+
+// Opens a WebSocket, and waits until the client has received a message on it.
+static void peer_upgrade(peer *self) {
+  peer_accept(self, NULL);
+  const char *key = strstr(self->request, "Sec-WebSocket-Key: ");
+  CHECK(key);
+  char text[256];
+  uint8_t digest[20], accept_key[29];
+  snprintf(text, sizeof text, "%.24s258EAFA5-E914-47DA-95CA-C5AB0DC85B11", strchr(key, ' ') + 1);
+  CHECK(EVP_Digest(text, strlen(text), digest, NULL, EVP_sha1(), NULL));
+  EVP_EncodeBlock(accept_key, digest, sizeof digest);
+  snprintf(text, sizeof text,
+           "HTTP/1.1 101 OK\r\nSec-WebSocket-Protocol: quorate.v1\r\nSec-WebSocket-Accept: %s\r\n\r\n\x82\1m",
+           accept_key);
+  peer_write(self, text, strlen(text));
+  while (!client_read(self)) CHECK(!self->status.ended);
+}
+
+static void client_close(peer *self) {
+  self->transport.close(self->connection);
+  qr_default_transport_free(self->transport.context);
+}
+
+static void peer_close(const peer *self) {
+  raising = false;
+  close(self->socket);
+  close(self->listener);
+}
+
+// Runs a step in which libcurl must raise the signal.
+#define RAISES(step) (raised = 0, (step), CHECK(raised > 0 && !delivered))
+
+static void use_with_sigpipe(void) {
+  peer self;
+  raising = true;
+  RAISES(peer_upgrade(&self));
+  RAISES(CHECK(self.transport.send(self.connection, "m", 1)));
+  RAISES(client_close(&self));
+  peer_close(&self);
+
+  // This connection stays in libcurl's pool until the transport is freed.
+  static const char response[] = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
+  raising = true;
+  RAISES(peer_accept(&self, "GET"));
+  peer_write(&self, response, sizeof response - 1);
+  while (!self.status.ended) client_read(&self);
+  RAISES(client_close(&self));
+  peer_close(&self);
+}
+
+static void on_sigpipe(int number) {
+  (void)number;
+  delivered++;
+}
+
+static void sigpipe_does_not_reach_app(void) {
+  struct sigaction handler = {.sa_handler = on_sigpipe}, old_handler;
+  sigset_t set, old_mask;
+  sigemptyset(&set);
+  sigaddset(&set, SIGPIPE);
+  CHECK(!sigaction(SIGPIPE, &handler, &old_handler) && !pthread_sigmask(SIG_UNBLOCK, &set, &old_mask));
+  use_with_sigpipe();
+  raise(SIGPIPE);
+  CHECK(delivered == 1);  // the app's handler and mask are as before
+
+  // An app that blocks the signal gets only its own.
+  for (int own = 0; own <= 1; own++) {
+    delivered = 0;
+    pthread_sigmask(SIG_BLOCK, &set, NULL);
+    if (own) raise(SIGPIPE);
+    use_with_sigpipe();
+    sigset_t mask;
+    pthread_sigmask(SIG_UNBLOCK, &set, &mask);
+    CHECK(sigismember(&mask, SIGPIPE) && delivered == own);
+  }
+  CHECK(!sigaction(SIGPIPE, &old_handler, NULL) && !pthread_sigmask(SIG_SETMASK, &old_mask, NULL));
+}
+
+void test_transport(void) {
+  setenv("no_proxy", "*", 1);
+  alarm(120);  // ends a run that hangs
+  sigpipe_does_not_reach_app();
+  alarm(0);
+}
