@@ -190,7 +190,7 @@ namespace Quorate
         public void Reconnect() => _loop.Post(_connector.Reconnect);
 
         /// <summary>Tells the node, so that it sends no will, and ends the client. Pending calls fail with Closed. The device stays signed in.</summary>
-        public Task CloseAsync() => _loop.Run(async () =>
+        public Task CloseAsync() => _loop.IsFinished ? Task.CompletedTask : _loop.Run(async () =>
         {
             _connector.IsClosing = true;
             var stop = _loop.After(GoodbyeMillis, End);
@@ -207,11 +207,7 @@ namespace Quorate
         });
 
         /// <summary>Ends the client and drops its connection. It needs no further Poll.</summary>
-        public void Dispose()
-        {
-            _loop.Post(End);
-            _loop.Finish();
-        }
+        public void Dispose() => _loop.Finish(End);
 
         private static void RefuseSecond(Lifetime? first, string what)
         {

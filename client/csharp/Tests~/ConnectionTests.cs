@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using static Quorate.Tests.FakeCluster;
 
 namespace Quorate.Tests;
@@ -158,39 +157,19 @@ internal static class ConnectionTests
 
     public static void EventsAndContinuationsRunInOneFrameOfTheCallersContext()
     {
-        var context = new MainThread();
-        SynchronizationContext.SetSynchronizationContext(context);
-        try
+        using var context = new MainThread();
+        using var f = new FakeCluster(options => options.Polled = false);
+        SynchronizationContext? seen = null;
+        f.Client.Connected += () => seen = SynchronizationContext.Current;
+        async Task AwaitOften()
         {
-            using var f = new FakeCluster(options => options.Polled = false);
-            SynchronizationContext? seen = null;
-            f.Client.Connected += () => seen = SynchronizationContext.Current;
-            async Task AwaitOften()
-            {
-                for (var i = 0; i < 100; i++) await f.Client.ConnectAsync();
-                var inDialog = f.Client.ConnectAsync();
-                context.RunOne(); // as a modal dialog does
-                Assert.Equal(true, inDialog.IsCompleted);
-            }
-            var connected = AwaitOften();
-            context.RunOne();
-            Assert.Equal((true, true), (seen == context, connected.IsCompletedSuccessfully));
+            for (var i = 0; i < 100; i++) await f.Client.ConnectAsync();
+            var inDialog = f.Client.ConnectAsync();
+            context.RunOne(); // as a modal dialog does
+            Assert.Equal(true, inDialog.IsCompleted);
         }
-        finally
-        {
-            SynchronizationContext.SetSynchronizationContext(null);
-        }
-    }
-
-    private sealed class MainThread : SynchronizationContext
-    {
-        public ConcurrentQueue<Action> Steps { get; } = new();
-
-        public void RunOne()
-        {
-            if (Steps.TryDequeue(out var step)) step();
-        }
-
-        public override void Post(SendOrPostCallback d, object? state) => Steps.Enqueue(() => d(state));
+        var connected = AwaitOften();
+        context.RunOne();
+        Assert.Equal((true, true), (seen == context, connected.IsCompletedSuccessfully));
     }
 }

@@ -13,7 +13,7 @@ namespace Quorate
     ///
     /// Internal awaits return here, because the loop is their context. The app's code runs as steps of its own,
     /// with the app's context. WebGL has no threads, so code on the loop must not use Task.Delay, Task.Run,
-    /// Task.WhenAny, CancelAfter or ConfigureAwait(false). Only Post, Emit and Run are safe on other threads.
+    /// Task.WhenAny, CancelAfter or ConfigureAwait(false). Only Post, Emit, Run and Finish are safe on other threads.
     /// </summary>
     [System.Diagnostics.CodeAnalysis.SuppressMessage("Design", "CA1001", Justification = "The alarm is disposed with the last timer.")]
     internal sealed class Loop : SynchronizationContext
@@ -27,7 +27,7 @@ namespace Quorate
         private readonly Random _random = new(Guid.NewGuid().GetHashCode());
         private Timer? _alarm;
         private long _lastTimer, _nextDue = long.MaxValue, _alarmDue = long.MaxValue;
-        private int _isScheduled;
+        private int _isScheduled, _isFinished;
         private volatile bool _isPolled;
 
         public Loop(ClientOptions options) => (_options, _isPolled) = (options, options.Polled);
@@ -35,6 +35,9 @@ namespace Quorate
         public event Action<QuorateException>? Failed;
 
         public long Now => _options.Clock();
+
+        /// <summary>Whether the app has disposed the client. It is set before the steps that still wait.</summary>
+        public bool IsFinished => Volatile.Read(ref _isFinished) == 1;
 
         public override SynchronizationContext CreateCopy() => this;
 
@@ -60,6 +63,13 @@ namespace Quorate
             // On the thread pool, a continuation that blocks must not stop the client.
             // Elsewhere it runs at once: Unity's context would take two frames for each entry of a log.
             var result = new TaskCompletionSource<T>(_isPolled || _host != null ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+            if (IsFinished)
+            {
+                // An app may answer each failure with a new call. A step would keep Finish from returning,
+                // and a task that has failed already would never let the app's loop yield.
+                PostToHost(_ => result.SetException(QuorateException.Closed()));
+                return result.Task;
+            }
             Post(async () =>
             {
                 try
@@ -147,9 +157,14 @@ namespace Quorate
             }
         }
 
-        /// <summary>Runs what is left, if the app expects its events here. Later steps, as of an aborted transfer, need no Poll.</summary>
-        public void Finish()
+        /// <summary>
+        /// Queues the client's end, and runs what is left if the app expects its events here. That work is bounded, because
+        /// new calls add no step. Later steps, as of an aborted transfer, need no Poll. Only the first call has an effect.
+        /// </summary>
+        public void Finish(Action end)
         {
+            if (Interlocked.Exchange(ref _isFinished, 1) == 1) return;
+            Post(end);
             if (_isPolled || _host != null && Current == _host) Drain(untilEmpty: true);
             _isPolled = false;
             Schedule();
@@ -187,6 +202,12 @@ namespace Quorate
             var isDue = timer.Key.Due <= Now && _timers.Remove(timer.Key);
             FindNextDue();
             if (isDue) timer.Value();
+        }
+
+        private void PostToHost(SendOrPostCallback work)
+        {
+            if (_host != null) _host.Post(work, null);
+            else ThreadPool.QueueUserWorkItem(work.Invoke);
         }
 
         private void Enqueue(Action step, bool isApp)
