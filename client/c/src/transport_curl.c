@@ -102,9 +102,20 @@ static bool configure(qr_connection *self, const quorate_target *target, const c
                             SET(CUSTOMREQUEST, target->method) || SET(HTTPHEADER, network->upload_headers));
 }
 
+// A failure is left to the reader, which may still find the node's reason.
+static void flush_socket(qr_connection *self) {
+  qr_buffer *out = &self->socket.out;
+  for (size_t sent = 1; sent && out->size; qr_take(out, NULL, sent)) {
+    if (curl_easy_send(self->easy, out->data, out->size, &sent)) return;
+  }
+}
+
+// The close frame gets one try, because closing must not wait for the node.
 static void close_connection(void *connection) {
   qr_connection *self = connection;
   sigpipe_state before = block_sigpipe();
+  qr_websocket_close(&self->socket);
+  if (self->socket.open) flush_socket(self);
   curl_multi_remove_handle(self->network->multi, self->easy);
   curl_easy_cleanup(self->easy);
   restore_sigpipe(before);
@@ -143,17 +154,9 @@ static const char *failure_of(const qr_connection *self, CURLcode code) {
   return *self->failure ? self->failure : curl_easy_strerror(code);
 }
 
-// A failure is left to the reader, which may still find the node's reason.
-static void flush_socket(qr_connection *self) {
-  qr_buffer *out = &self->socket.out;
-  for (size_t sent = 1; sent && out->size && !self->socket.end.ended; qr_take(out, NULL, sent)) {
-    if (curl_easy_send(self->easy, out->data, out->size, &sent)) return;
-  }
-}
-
 static bool send_message(void *connection, const void *data, size_t size) {
   qr_connection *self = connection;
-  if (!self->socket.open || self->socket.out.size) return false;
+  if (!self->socket.open || self->socket.end.ended || self->socket.out.size) return false;
   qr_websocket_send(&self->socket, data, size);
   sigpipe_state before = block_sigpipe();
   flush_socket(self);

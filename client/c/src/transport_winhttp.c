@@ -11,8 +11,9 @@
 #include "buffer.h"
 #include "error.h"
 #include "platform.h"
+#include "websocket.h"
 
-enum { MAX_UNREAD_BYTES = 512 * 1024, MAX_URL = 4096 };
+enum { MAX_UNREAD_BYTES = 512 * 1024, MAX_URL = 4096, CLOSE_FRAME_MILLIS = 500 };
 
 typedef struct qr_connection {
   struct qr_connection *next;
@@ -52,7 +53,7 @@ static void CALLBACK on_status(HINTERNET handle, DWORD_PTR context, DWORD event,
   } else if (event == WINHTTP_CALLBACK_STATUS_SENDREQUEST_COMPLETE ||
              event == WINHTTP_CALLBACK_STATUS_HEADERS_AVAILABLE) {
     self->completed = true;
-  } else if (event == WINHTTP_CALLBACK_STATUS_WRITE_COMPLETE) {
+  } else if (event == WINHTTP_CALLBACK_STATUS_WRITE_COMPLETE || event == WINHTTP_CALLBACK_STATUS_SHUTDOWN_COMPLETE) {
     self->sending = false;
     self->out.size = 0;
   } else if (event == WINHTTP_CALLBACK_STATUS_REQUEST_ERROR) {
@@ -175,6 +176,34 @@ static DWORD receive_messages(qr_connection *self, quorate_read_status *status) 
   return error;
 }
 
+// Waits for the send that is under way, if any, and reserves the socket for the next.
+static bool await_sent(qr_connection *self, int64_t deadline) {
+  for (;;) {
+    EnterCriticalSection(&self->lock);
+    bool failed = self->error != 0, idle = !self->sending;
+    self->sending = true;
+    LeaveCriticalSection(&self->lock);
+    int64_t left = deadline - qr_monotonic_millis();
+    if (failed || idle || left <= 0) return idle && !failed;
+    WaitForSingleObject(self->wake, (DWORD)left);
+  }
+}
+
+// Sends a close frame, or answers the node's. Closing the handle would cancel it, so this waits until it is written,
+// but not for an answer. Only a full send buffer makes that slow, and the deadline then bounds quorate_client_free.
+static void send_close(qr_connection *self, DWORD error, int32_t received) {
+  USHORT status = qr_is_close_status(received) ? (USHORT)received : WINHTTP_WEB_SOCKET_SUCCESS_CLOSE_STATUS;
+  if (error == ERROR_WINHTTP_INVALID_SERVER_RESPONSE) {
+    status = WINHTTP_WEB_SOCKET_PROTOCOL_ERROR_CLOSE_STATUS;
+  } else if (error && error != ERROR_CANCELLED) {
+    return;  // the connection is lost
+  }
+  int64_t deadline = qr_monotonic_millis() + CLOSE_FRAME_MILLIS;
+  if (await_sent(self, deadline) && !WinHttpWebSocketShutdown(self->socket, status, NULL, 0)) {
+    await_sent(self, deadline);
+  }
+}
+
 static const char *explain(DWORD error) {
   switch (error) {
     case ERROR_WINHTTP_NAME_NOT_RESOLVED:
@@ -199,7 +228,10 @@ static DWORD WINAPI run_connection(void *connection) {
   status.ended = true;
   status.failure = *self->failure ? self->failure : NULL;
   publish(self, 0, &status);
-  if (self->socket) WinHttpCloseHandle(self->socket);
+  if (self->socket) {
+    send_close(self, error, status.status);
+    WinHttpCloseHandle(self->socket);
+  }
   if (self->request) WinHttpCloseHandle(self->request);
   if (self->server) WinHttpCloseHandle(self->server);
   while (add_handles(self, 0) > 0) WaitForSingleObject(self->wake, INFINITE);
@@ -295,10 +327,11 @@ bool qr_default_transport(quorate_transport *transport, const char *ca_file, quo
   *transport =
       (quorate_transport){sizeof *transport, network, open_connection, send_message, read_connection, close_connection};
   network->session = WinHttpOpen(L"quorate-c", WINHTTP_ACCESS_TYPE_AUTOMATIC_PROXY, NULL, NULL, WINHTTP_FLAG_ASYNC);
+  DWORD events =
+      WINHTTP_CALLBACK_FLAG_ALL_COMPLETIONS | WINHTTP_CALLBACK_FLAG_HANDLES | WINHTTP_CALLBACK_STATUS_SHUTDOWN_COMPLETE;
   // The client times sends and receives itself. A handle without a callback has no previous one to return.
   return network->session && WinHttpSetTimeouts(network->session, 10000, 10000, 0, 0) &&
-         !WinHttpSetStatusCallback(network->session, on_status,
-                                   WINHTTP_CALLBACK_FLAG_ALL_COMPLETIONS | WINHTTP_CALLBACK_FLAG_HANDLES, 0);
+         !WinHttpSetStatusCallback(network->session, on_status, events, 0);
 }
 
 // It waits for the threads, so that the DLL can be unloaded.

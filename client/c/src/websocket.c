@@ -10,6 +10,7 @@
 
 enum { CONTINUATION = 0, BINARY = 2, CLOSE = 8, PING = 9, PONG = 10, FINAL = 0x80, MASKED = 0x80 };
 enum { MAX_SHORT_BYTES = 125, MAX_HEADER_BYTES = 16 * 1024, MAX_UNSENT_BYTES = 1 << 20 };
+enum { NO_STATUS = 0, NORMAL_CLOSURE = 1000, PROTOCOL_ERROR = 1002 };
 
 void qr_websocket_fail(qr_websocket *socket, const char *reason) {
   if (!socket->end.ended) socket->end = (quorate_read_status){.ended = true, .failure = reason};
@@ -40,6 +41,7 @@ void qr_websocket_start(qr_websocket *socket, const char *url) {
 
 // A client's message has at most 16 KiB, so its length fits into two bytes.
 static void write_frame(qr_websocket *socket, int opcode, const void *data, size_t size) {
+  if (socket->write_closed) return;
   uint8_t length = (uint8_t)QR_MIN(size, MAX_SHORT_BYTES + 1), mask[4] = {0};
   uint8_t header[] = {(uint8_t)(FINAL | opcode), MASKED | length, (uint8_t)(size >> 8), (uint8_t)size};
   bool masked = qr_random(mask, sizeof mask);
@@ -47,6 +49,8 @@ static void write_frame(qr_websocket *socket, int opcode, const void *data, size
   qr_append(&socket->out, mask, sizeof mask);
   qr_append(&socket->out, data, size);
   if (!masked || socket->out.failed || socket->out.size > MAX_UNSENT_BYTES) {
+    qr_buffer_clear(&socket->out);  // it ends with a frame that is incomplete or not masked
+    socket->write_closed = true;
     qr_websocket_fail(socket, "cannot queue a WebSocket frame");
     return;
   }
@@ -55,6 +59,22 @@ static void write_frame(qr_websocket *socket, int opcode, const void *data, size
 }
 
 void qr_websocket_send(qr_websocket *socket, const void *data, size_t size) { write_frame(socket, BINARY, data, size); }
+
+static void write_close(qr_websocket *socket, int status) {
+  uint8_t payload[] = {(uint8_t)(status >> 8), (uint8_t)status};
+  write_frame(socket, CLOSE, payload, status == NO_STATUS ? 0 : sizeof payload);
+  socket->write_closed = true;
+}
+
+void qr_websocket_close(qr_websocket *socket) {
+  if (socket->open) write_close(socket, NORMAL_CLOSURE);
+}
+
+static void read_close(qr_websocket *socket, const uint8_t *payload, size_t size) {
+  int status = size >= 2 ? payload[0] << 8 | payload[1] : NO_STATUS;
+  socket->end = (quorate_read_status){.ended = true, .status = status};
+  write_close(socket, !size || qr_is_close_status(status) ? status : PROTOCOL_ERROR);
+}
 
 // The name is in lower case, with its colon.
 static bool has_header(const char *response, const char *name, const char *value) {
@@ -114,12 +134,12 @@ static size_t read_frame(qr_websocket *socket, const uint8_t *data, size_t size)
   }
   if (opcode < CLOSE || opcode > PONG || length > MAX_SHORT_BYTES) {
     qr_websocket_fail(socket, "the node has sent a text message or a malformed WebSocket frame");
+    write_close(socket, PROTOCOL_ERROR);
     return 0;
   }
   if (size < 2 + length) return 0;
   if (opcode == PING) write_frame(socket, PONG, data + 2, length);
-  if (opcode == CLOSE)
-    socket->end = (quorate_read_status){.ended = true, .status = length >= 2 ? data[2] << 8 | data[3] : 0};
+  if (opcode == CLOSE) read_close(socket, data + 2, length);
   return 2 + length;
 }
 

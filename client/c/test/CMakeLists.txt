@@ -4,7 +4,7 @@ link_libraries(quorate)
 
 if(WIN32)
   add_executable(windows_test windows_test.c)
-  target_link_libraries(windows_test crypt32)
+  target_link_libraries(windows_test crypt32 ws2_32)
 elseif(QUORATE_FUZZ)
   target_compile_options(quorate PUBLIC -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all)
   add_executable(fuzz fuzz.c fake_node.c)

@@ -153,7 +153,9 @@ static void test_websocket(void) {
   for (size_t i = 0; i < sizeof input - 1; i++) qr_websocket_feed(&socket, &input[i], 1);
   CHECK_TEXT(socket.payload.data, "hello");
   CHECK(socket.end.ended && socket.end.status == 4009 && !socket.end.failure);
-  CHECK(socket.out.size == 7 && socket.out.data[0] == '\x8a' && (socket.out.data[2] ^ socket.out.data[6]) == 'p');
+  const char *pong = socket.out.data, *answer = pong + 7;
+  CHECK(socket.out.size == 7 + 8 && pong[0] == '\x8a' && (pong[2] ^ pong[6]) == 'p');
+  CHECK(answer[0] == '\x88' && (answer[2] ^ answer[6]) == '\x0f' && (answer[3] ^ answer[7]) == '\xa9');
   qr_websocket_clear(&socket);
 
   static const char *const refused[] = {"HTTP/1.1 502 Bad Gateway\r\n\r\n",

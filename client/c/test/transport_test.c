@@ -106,6 +106,65 @@ static void peer_close(const peer *self) {
   close(self->listener);
 }
 
+// Closes both sides, and checks the client's frames. Each is its first byte, a colon and its payload, in hex.
+static void expect_frames(peer *self, const char *want) {
+  client_close(self);
+  uint8_t data[256];
+  size_t size = 0;
+  for (ssize_t count; (count = read(self->socket, data + size, sizeof data - size)) > 0;) size += (size_t)count;
+  qr_buffer frames = {0};
+  for (size_t at = 0, length = 0; at < size; at += 6 + length) {
+    CHECK(at + 6 <= size && data[at + 1] & 0x80);
+    length = data[at + 1] & 0x7fU;
+    CHECK(at + 6 + length <= size);
+    char hex[4];
+    snprintf(hex, sizeof hex, "%02x:", data[at]);
+    qr_append_string(&frames, hex);
+    for (size_t i = 0; i < length; i++) {
+      snprintf(hex, sizeof hex, "%02x", (uint8_t)(data[at + 6 + i] ^ data[at + 2 + i % 4]));
+      qr_append_string(&frames, hex);
+    }
+    qr_append_string(&frames, ";");
+  }
+  EXPECT(frames, want);
+  peer_close(self);
+}
+
+static void client_sends_close(void) {
+  peer self;
+  peer_upgrade(&self);
+  CHECK(self.transport.send(self.connection, "m", 1));
+  expect_frames(&self, "82:6d;88:03e8;");
+
+  peer_accept(&self, NULL);  // no frame may precede the handshake's response
+  expect_frames(&self, "");
+}
+
+static void client_answers_close(void) {
+  static const struct {
+    qr_span frame;
+    int32_t status;
+    const char *answer;
+  } cases[] = {
+      {{"\x88\2\x03\xe9", 4}, 1001, "88:03e9;"},
+      {{"\x88\5\x0f\xa9why", 7}, 4009, "88:0fa9;"},
+      {{"\x88\0", 2}, 0, "88:;"},
+      {{"\x89\1p\x88\2\x03\xe8", 7}, 1000, "8a:70;88:03e8;"},  // after a ping
+      {{"\x88\2\x03\xed", 4}, 1005, "88:03ea;"},               // a reserved status
+      {{"\x88\1x", 3}, 0, "88:03ea;"},                         // half a status
+      {{"\x83\0", 2}, 0, "88:03ea;"},                          // an unknown opcode
+  };
+  for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    peer self;
+    peer_upgrade(&self);
+    peer_write(&self, cases[i].frame.data, cases[i].frame.size);
+    while (!self.status.ended) client_read(&self);
+    CHECK(self.status.status == cases[i].status);
+    self.transport.send(self.connection, "late", 4);
+    expect_frames(&self, cases[i].answer);
+  }
+}
+
 // Runs a step in which libcurl must raise the signal.
 #define RAISES(step) (raised = 0, (step), CHECK(raised > 0 && !delivered))
 
@@ -158,6 +217,8 @@ static void sigpipe_does_not_reach_app(void) {
 void test_transport(void) {
   setenv("no_proxy", "*", 1);
   alarm(120);  // ends a run that hangs
+  client_sends_close();
+  client_answers_close();
   sigpipe_does_not_reach_app();
   alarm(0);
 }

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <winsock2.h>
+// It must follow winsock2.h.
 #include <windows.h>
 
 enum { MESSAGES = 200, FILE_BYTES = 1500000, MAX_FAILURES = 5 };
@@ -117,8 +119,85 @@ static void exchange_file(test *self) {
   finish(self, request);
 }
 
+// Polls the client, unless it is NULL, until the bytes have arrived.
+static void receive(quorate_client *client, SOCKET peer, void *buffer, int size) {
+  for (int at = 0; at < size; at++) {
+    while (client && !WSAPoll(&(WSAPOLLFD){.fd = peer, .events = POLLRDNORM}, 1, 5)) quorate_poll(client);
+    require(recv(peer, (char *)buffer + at, 1, 0) == 1, "the connection has ended without a close frame");
+  }
+}
+
+// Returns the first byte of the next frame, whose payload must be short.
+static int receive_frame(quorate_client *client, SOCKET peer, uint8_t payload[125]) {
+  uint8_t header[6];
+  receive(client, peer, header, sizeof header);
+  int size = header[1] ^ 0x80;
+  require(size <= 125, "want a short, masked frame");
+  receive(client, peer, payload, size);
+  for (int i = 0; i < size; i++) payload[i] ^= header[2 + i % 4];
+  return header[0];
+}
+
+static void upgrade(quorate_client *client, SOCKET peer) {
+  char text[1024] = "", input[64], accept_key[32];
+  for (size_t size = 0; !strstr(text, "\r\n\r\n") && size + 1 < sizeof text; size++)
+    receive(client, peer, text + size, 1);
+  const char *key = strstr(text, "Sec-WebSocket-Key: ");
+  require(key, "the request has no key");
+  snprintf(input, sizeof input, "%.24s258EAFA5-E914-47DA-95CA-C5AB0DC85B11", strchr(key, ' ') + 1);
+  BYTE digest[20];
+  require(CryptHashCertificate(0, CALG_SHA1, 0, (BYTE *)input, (DWORD)strlen(input), digest, &(DWORD){sizeof digest}) &&
+              CryptBinaryToStringA(digest, sizeof digest, CRYPT_STRING_BASE64 | CRYPT_STRING_NOCRLF, accept_key,
+                                   &(DWORD){sizeof accept_key}),
+          "cannot hash the key");
+  int size = snprintf(text, sizeof text,
+                      "HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                      "Sec-WebSocket-Protocol: quorate.v1\r\nSec-WebSocket-Accept: %s\r\n\r\n",
+                      accept_key);
+  send(peer, text, size, 0);
+}
+
+static int64_t stopped_clock(void *context) {
+  (void)context;
+  return 0;
+}
+
+// Plays a node on loopback. It closes with 1001 if node_closes is set, and otherwise the client is freed.
+static void check_close_frame(bool node_closes) {
+  require(!WSAStartup(MAKEWORD(2, 2), &(WSADATA){0}), "Winsock does not start");
+  SOCKET listener = socket(AF_INET, SOCK_STREAM, 0);
+  struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+  require(!bind(listener, (struct sockaddr *)&address, sizeof address) && !listen(listener, 1) &&
+              !getsockname(listener, (struct sockaddr *)&address, &(int){sizeof address}),
+          "cannot listen");
+  char url[64];
+  snprintf(url, sizeof url, "http://127.0.0.1:%d", ntohs(address.sin_port));
+  quorate_options options = {.size = sizeof options,
+                             .servers = url,
+                             .app = "app",
+                             .context = &(test){.token = "token"},
+                             .on_token = on_token,
+                             .now_millis = stopped_clock};
+  quorate_client *client = quorate_client_new(&options, NULL);
+  quorate_poll(client);
+  SOCKET peer = accept(listener, NULL, NULL);
+  upgrade(client, peer);
+  uint8_t payload[125] = {0};
+  require(receive_frame(client, peer, payload) == 0x82, "want a hello");
+  if (node_closes) send(peer, "\x88\2\x03\xe9", 4, 0);
+  if (!node_closes) quorate_client_free(client);
+  require(receive_frame(NULL, peer, payload) == 0x88, "want a close frame");
+  require((payload[0] << 8 | payload[1]) == (node_closes ? 1001 : 1000), "wrong close status");
+  if (node_closes) quorate_client_free(client);
+  closesocket(peer);
+  closesocket(listener);
+  WSACleanup();
+}
+
 int main(int argc, char **argv) {
   require(argc >= 4, "want three or four arguments");
+  check_close_frame(false);
+  check_close_frame(true);
   if (argv[4]) trust(argv[4]);
   test self = {.token = argv[3]};
   quorate_options options = {.size = sizeof options,
