@@ -55,7 +55,12 @@ namespace Quorate
                 Announce(LogSeverity.Info, "disconnected: " + error.Summary, () => Disconnected?.Invoke(error));
             };
             _link.Refused += error => Announce(LogSeverity.Debug, "retrying: " + error.Summary, () => Refused?.Invoke(error));
-            _link.Life.Token.Register(() => Announce(LogSeverity.Info, "ended: " + Error!.Summary, () => Ended?.Invoke(Error!)));
+            _link.Life.Token.Register(() =>
+            {
+                _loop.Log(LogSeverity.Info, "ended: " + Error!.Summary);
+                _loop.EmitAlways(() => Ended?.Invoke(Error!));
+                _changed.Notify();
+            });
         }
 
         /// <summary>Reports each new session.</summary>
@@ -206,7 +211,10 @@ namespace Quorate
             End();
         });
 
-        /// <summary>Ends the client and drops its connection. It needs no further Poll.</summary>
+        /// <summary>
+        /// Ends the client, and needs no further Poll. Pending and later calls fail with Closed. Events that still wait
+        /// are dropped, including those of rooms, chat lists and transfers. Only <see cref="Ended"/> is still raised.
+        /// </summary>
         public void Dispose() => _loop.Finish(End);
 
         private static void RefuseSecond(Lifetime? first, string what)

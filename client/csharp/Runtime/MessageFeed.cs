@@ -47,6 +47,7 @@ namespace Quorate
                 Life.ThrowIfEnded();
                 await _changed.WaitAsync(null, cancel);
             }
+            if (_link.Loop.IsFinished) throw QuorateException.Closed();
             var (batch, bytes) = _queue.Dequeue();
             (Cursor, _bytes) = (batch.Cursor, _bytes - bytes);
             if (_watch == null && _bytes <= MaxBufferedBytes / 2 && Life.Error == null) Start();

@@ -73,6 +73,7 @@ namespace Quorate
                 if (_joined < _mustRead && !_isReading) _link.Loop.Spawn("read a log", FillGapAsync, Life.Token);
                 if (!await _changed.WaitAsync(_joined < _last ? PushTimeoutMillis : null, cancel)) _mustRead = Math.Max(_mustRead, _last);
             }
+            if (_link.Loop.IsFinished) throw QuorateException.Closed();
             Position = _queue.Peek().Offset;
             return _queue.Dequeue();
         }

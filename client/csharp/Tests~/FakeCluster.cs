@@ -4,6 +4,7 @@ namespace Quorate.Tests;
 internal sealed class FakeCluster : IDisposable
 {
     private readonly List<Request> _requests = [];
+    private readonly Queue<string> _errors = new();
     private long _now;
 
     public FakeCluster(Action<ClientOptions>? configure = null)
@@ -15,7 +16,11 @@ internal sealed class FakeCluster : IDisposable
             Token = _ => Task.FromResult($"secret{++Tokens}"),
             Polled = true,
             Clock = () => _now,
-            Log = (_, line) => Logs.Add(line),
+            Log = (severity, line) =>
+            {
+                Logs.Add(line);
+                if (severity == LogSeverity.Error) _errors.Enqueue(line);
+            },
             Socket = (url, listener) => new Socket(this, url, listener),
         };
         configure?.Invoke(options);
@@ -84,7 +89,9 @@ internal sealed class FakeCluster : IDisposable
     /// <summary>Every test checks that nothing leaks: no socket, no failure, and no token or body into the log.</summary>
     public void Dispose()
     {
+        _errors.Clear();
         Client.Dispose();
+        Assert.Items("", _errors); // Dispose raises no Failed
         Assert.Equal(0, OpenSockets);
         Assert.Items("", Failures);
         Assert.Items("", Logs.Where(line => line.Contains("secret")));

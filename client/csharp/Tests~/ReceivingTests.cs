@@ -68,6 +68,48 @@ internal static class ReceivingTests
         Assert.Items("", heard);
     }
 
+    public static void AHandlerThatDisposesTheClientIsTheLast()
+    {
+        using var f = new FakeCluster();
+        var heard = new List<string>();
+        var room = f.Client.OpenRoomAsync("c", message =>
+        {
+            heard.Add($"message{message.Seq}");
+            f.Client.Dispose();
+            heard.Add("disposed");
+        });
+        f.Answer(new() { Room = new() { Offset = 1 } });
+        f.Answer(Subscribed(1));
+        f.Result(room).Changed += () => heard.Add("room");
+        f.Client.Ended += _ => heard.Add("ended");
+        f.Push(new() { Logs = { Batch(1, 21) } });
+        f.Advance();
+        Assert.Items("message2 ended disposed", heard);
+    }
+
+    public static void DisposeDropsWhatHasArrived()
+    {
+        using var f = new FakeCluster();
+        var heard = new List<string>();
+        var log = f.Client.SubscribeAsync("c");
+        f.Answer(Subscribed(1));
+        var feed = f.Client.OpenMessagesAsync();
+        var stream = f.Answer(new() { Done = new() }).WatchMessages!.Stream;
+        f.Push(new() { Messages = new() { Stream = stream, Cursor = "first" } });
+        f.Push(new() { Logs = { Batch(1, 2) } });
+        var list = f.Client.OpenChatsAsync();
+        f.Advance();
+        f.Push(new() { Chats = new() { Reset = true } });
+        f.Result(list).Changed += () => heard.Add("list");
+        f.Client.TransientReceived += _ => heard.Add("transient");
+        f.Push(new() { Transients = { new Message() } });
+        var (entry, batch) = (log.Result.NextAsync(), feed.Result.NextAsync());
+        f.Client.Dispose();
+        f.Fails(ErrorCode.Closed, entry);
+        f.Fails(ErrorCode.Closed, batch);
+        Assert.Items("", heard);
+    }
+
     public static void AnOldNodeHasNoMessageStream()
     {
         using var f = new FakeCluster();

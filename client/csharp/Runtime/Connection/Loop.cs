@@ -45,10 +45,16 @@ namespace Quorate
 
         public void Post(Action step) => Enqueue(step, false);
 
-        /// <summary>Runs code of the app.</summary>
-        public void Emit(Action handler) => Enqueue(handler, true);
+        /// <summary>Runs code of the app, unless the app has disposed the client by then.</summary>
+        public void Emit(Action handler) => EmitAlways(() =>
+        {
+            if (!IsFinished) handler();
+        });
 
-        public void Log(LogSeverity severity, string line) => Emit(() => Quietly(() => _options.Log?.Invoke(severity, line)));
+        /// <summary>Runs code of the app, also after Dispose. It is for what the app may wait for, and for the log.</summary>
+        public void EmitAlways(Action handler) => Enqueue(handler, true);
+
+        public void Log(LogSeverity severity, string line) => EmitAlways(() => Quietly(() => _options.Log?.Invoke(severity, line)));
 
         public void Report(string doing, Exception cause)
         {
@@ -75,15 +81,15 @@ namespace Quorate
                 try
                 {
                     var value = await work();
-                    Emit(() => result.SetResult(value));
+                    EmitAlways(() => result.SetResult(value));
                 }
                 catch (OperationCanceledException cancelled)
                 {
-                    Emit(() => result.TrySetCanceled(cancelled.CancellationToken));
+                    EmitAlways(() => result.TrySetCanceled(cancelled.CancellationToken));
                 }
                 catch (Exception error)
                 {
-                    Emit(() => result.SetException(error));
+                    EmitAlways(() => result.SetException(error));
                 }
             });
             return result.Task;
