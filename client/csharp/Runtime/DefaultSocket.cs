@@ -1,6 +1,7 @@
 using System;
 using System.IO;
 using System.Net.WebSockets;
+using System.Threading;
 using System.Threading.Tasks;
 
 namespace Quorate
@@ -10,7 +11,10 @@ namespace Quorate
     {
         private readonly ClientWebSocket _socket = new();
         private readonly ISocketListener _listener;
-        private Task _sending = Task.CompletedTask;
+        private readonly Task _reading;
+        private Task _writing = Task.CompletedTask;
+        private int _isClosing;
+        private volatile bool _isOpen, _isDisposed;
 
         /// <summary>Starts to connect. <paramref name="configure"/> can set a proxy, or trust a private CA.</summary>
         public DefaultSocket(Uri url, ISocketListener listener, Action<ClientWebSocketOptions>? configure = null)
@@ -19,29 +23,58 @@ namespace Quorate
             _socket.Options.AddSubProtocol("quorate.v1");
             _socket.Options.KeepAliveInterval = TimeSpan.Zero; // the protocol has its own pings
             configure?.Invoke(_socket.Options);
-            _ = Task.Run(() => ReadAsync(url));
+            _reading = Task.Run(() => ReadAsync(url));
         }
 
-        /// <inheritdoc/>
-        public void Send(byte[] message) => _sending = SendAsync(_sending, message);
+        /// <summary>How long the close may take after Dispose. Tests replace it.</summary>
+        internal int LingerMillis { get; set; } = 2000;
+
+        /// <summary>Completes when all that is queued has reached the operating system, or has failed.</summary>
+        internal Task Written => Volatile.Read(ref _writing);
 
         /// <inheritdoc/>
+        public void Send(byte[] message)
+        {
+            if (Volatile.Read(ref _isClosing) == 1) return;
+            _ = WriteAsync(() => _socket.SendAsync(new ArraySegment<byte>(message), WebSocketMessageType.Binary, true, default));
+        }
+
+        /// <summary>Sends what is queued and a close frame, in the background. After two seconds it aborts the connection.</summary>
         public void Dispose()
         {
+            _isDisposed = true;
+            _ = EndAsync();
+        }
+
+        private async Task EndAsync()
+        {
+            // Reading goes on until the node's close. Unread bytes would cause a reset, which can discard the last message.
+            if (_isOpen) await Task.WhenAny(Task.WhenAll(CloseAsync(), _reading), Task.Delay(LingerMillis)).ConfigureAwait(false);
             _socket.Abort();
             _socket.Dispose();
         }
 
-        private async Task SendAsync(Task previous, byte[] message)
+        /// <summary>Sends the one close frame, which either begins the closing handshake or answers the node's.</summary>
+        private Task CloseAsync() => Interlocked.Exchange(ref _isClosing, 1) == 1
+            ? Written
+            : WriteAsync(() => _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, "", default));
+
+        /// <summary>A WebSocket takes one write at a time, so each waits for the one before.</summary>
+        private async Task WriteAsync(Func<Task> write)
         {
-            await previous.ConfigureAwait(false);
+            var done = new TaskCompletionSource<bool>();
+            await Interlocked.Exchange(ref _writing, done.Task).ConfigureAwait(false);
             try
             {
-                await _socket.SendAsync(new ArraySegment<byte>(message), WebSocketMessageType.Binary, true, default).ConfigureAwait(false);
+                await write().ConfigureAwait(false);
             }
             catch (Exception error)
             {
-                _listener.OnClose(0, error);
+                if (Volatile.Read(ref _isClosing) == 0) _listener.OnClose(0, error);
+            }
+            finally
+            {
+                done.SetResult(true);
             }
         }
 
@@ -50,6 +83,7 @@ namespace Quorate
             try
             {
                 await _socket.ConnectAsync(url, default);
+                _isOpen = true;
                 _listener.OnOpen();
                 var buffer = new byte[16 << 10];
                 using var message = new MemoryStream();
@@ -57,6 +91,7 @@ namespace Quorate
                 {
                     var part = await _socket.ReceiveAsync(new ArraySegment<byte>(buffer), default);
                     if (part.MessageType == WebSocketMessageType.Close) break;
+                    if (_isDisposed) continue;
                     if (part.MessageType == WebSocketMessageType.Text) throw new FormatException("the node has sent a text message");
                     if (message.Length > Session.MaxUnreadBytes) throw new FormatException("the node's message is too large");
                     message.Write(buffer, 0, part.Count);
@@ -65,6 +100,7 @@ namespace Quorate
                     message.SetLength(0);
                 }
                 _listener.OnClose((int)(_socket.CloseStatus ?? 0));
+                await CloseAsync();
             }
             catch (Exception error)
             {

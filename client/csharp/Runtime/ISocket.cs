@@ -2,7 +2,10 @@ using System;
 
 namespace Quorate
 {
-    /// <summary>A WebSocket. The client disposes it once, which must abort it without blocking or throwing.</summary>
+    /// <summary>
+    /// A WebSocket. The client disposes it once, which must end it without blocking or throwing. It should still send
+    /// what is queued, as a browser's close does: without the last message, the cluster sends the user's will.
+    /// </summary>
     public interface ISocket : IDisposable
     {
         /// <summary>Queues a binary message without blocking. It is called only after <see cref="ISocketListener.OnOpen"/>.</summary>

@@ -1,0 +1,48 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Net.WebSockets;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Quorate.Tests;
+
+/// <summary>The node's end of one real WebSocket.</summary>
+internal sealed class LoopbackNode : IDisposable
+{
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+
+    public LoopbackNode() => _listener.Start();
+
+    public Uri Url => new($"ws://{_listener.LocalEndpoint}/ws");
+    public Stream Stream { get; private set; } = Stream.Null;
+    public WebSocket Socket { get; private set; } = null!;
+
+    [System.Diagnostics.CodeAnalysis.SuppressMessage("Security", "CA5350", Justification = "RFC 6455 prescribes SHA-1.")]
+    public async Task AcceptAsync()
+    {
+        Stream = new NetworkStream(await _listener.AcceptSocketAsync(), ownsSocket: true);
+        var (head, next) = ("", new byte[1]);
+        for (; !head.EndsWith("\r\n\r\n", StringComparison.Ordinal); head += (char)next[0]) await Stream.ReadExactlyAsync(next);
+        var key = Regex.Match(head, @"Sec-WebSocket-Key: (\S+)").Groups[1].Value;
+        var accept = Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11")));
+        var response = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
+            $"Sec-WebSocket-Accept: {accept}\r\nSec-WebSocket-Protocol: quorate.v1\r\n\r\n";
+        await Stream.WriteAsync(Encoding.ASCII.GetBytes(response));
+        Socket = WebSocket.CreateFromStream(Stream, isServer: true, "quorate.v1", Timeout.InfiniteTimeSpan);
+    }
+
+    /// <summary>Returns how many bytes of messages come before the close frame.</summary>
+    public async Task<int> ReadUntilCloseAsync()
+    {
+        var (buffer, total) = (new byte[64 << 10], 0);
+        while (Socket.CloseStatus == null) total += (await Socket.ReceiveAsync(buffer, default)).Count;
+        return total;
+    }
+
+    public void Dispose()
+    {
+        Stream.Dispose();
+        _listener.Dispose();
+    }
+}

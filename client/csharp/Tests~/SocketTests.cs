@@ -1,0 +1,50 @@
+using System.Net.WebSockets;
+
+namespace Quorate.Tests;
+
+internal static class SocketTests
+{
+    public static void DisposeSendsWhatIsQueuedAndAClose() => WithSocket(async (node, socket, _) =>
+    {
+        socket.LingerMillis = Timeout.Infinite;
+        for (var i = 0; i < 32; i++) socket.Send(new byte[1 << 20]); // more than the system buffers
+        socket.Dispose();
+        Assert.Equal(32 << 20, await node.ReadUntilCloseAsync());
+        Assert.Equal(WebSocketCloseStatus.NormalClosure, node.Socket.CloseStatus);
+    });
+
+    public static void AnUnansweredCloseIsAborted() => WithSocket(async (_, socket, heard) =>
+    {
+        socket.LingerMillis = 0;
+        socket.Dispose();
+        Assert.Equal(0, await heard.Closed.Task);
+    });
+
+    public static void TheNodesCloseIsAnswered() => WithSocket(async (node, _, heard) =>
+    {
+        await node.Socket.CloseOutputAsync((WebSocketCloseStatus)4009, "", default);
+        Assert.Equal((0, 4009), (await node.ReadUntilCloseAsync(), await heard.Closed.Task));
+    });
+
+    private static void WithSocket(Func<LoopbackNode, DefaultSocket, Listener, Task> test) => Assert.Completes(Task.Run(async () =>
+    {
+        using var node = new LoopbackNode();
+        var heard = new Listener();
+        using var socket = new DefaultSocket(node.Url, heard, options => options.Proxy = null);
+        await Task.WhenAll(node.AcceptAsync(), heard.Opened.Task);
+        await test(node, socket, heard);
+    }));
+
+    private sealed class Listener : ISocketListener
+    {
+        public TaskCompletionSource Opened { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<byte[]> Message { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<int> Closed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void OnOpen() => Opened.SetResult();
+
+        public void OnMessage(byte[] message) => Message.SetResult(message);
+
+        public void OnClose(int status, Exception? cause = null) => Closed.TrySetResult(status);
+    }
+}
