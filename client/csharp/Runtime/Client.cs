@@ -214,8 +214,20 @@ namespace Quorate
         /// <summary>
         /// Ends the client, and needs no further Poll. Pending and later calls fail with Closed. Events that still wait
         /// are dropped, including those of rooms, chat lists and transfers. Only <see cref="Ended"/> is still raised.
+        ///
+        /// It tells the node, so that no will is sent. Unlike <see cref="CloseAsync"/>, it does not wait for the response.
+        /// With a will, it waits up to 250 ms until that request is written, because the process may exit next.
         /// </summary>
-        public void Dispose() => _loop.Finish(End);
+        public void Dispose()
+        {
+            var goodbye = new TaskCompletionSource<Task>();
+            var isFirst = _loop.Finish(() =>
+            {
+                goodbye.SetResult(_connector.SayGoodbye());
+                End();
+            });
+            if (isFirst && _options.Will != null && (goodbye.Task.IsCompleted || !_loop.IsInStep)) goodbye.Task.Unwrap().Wait(_options.DisposeWaitMillis);
+        }
 
         private static void RefuseSecond(Lifetime? first, string what)
         {

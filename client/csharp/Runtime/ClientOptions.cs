@@ -48,7 +48,7 @@ namespace Quorate
         /// <summary>A sign-in with a tag ends the user's other client with that tag. It needs a device.</summary>
         public string Tag { get; set; } = "";
 
-        /// <summary>A message that the cluster sends when the user's last session is lost without a close.</summary>
+        /// <summary>A message that the cluster sends when the user's last session is lost without CloseAsync or Dispose.</summary>
         public Will? Will { get; set; }
 
         /// <summary>Makes the client work only inside <see cref="Client.Poll"/>, without threads or system timers.</summary>
@@ -77,6 +77,9 @@ namespace Quorate
 
         /// <summary>Monotonic milliseconds. Tests replace it.</summary>
         internal Func<long> Clock { get; set; } = () => (long)(Stopwatch.GetTimestamp() * (1000.0 / Stopwatch.Frequency));
+
+        /// <summary>How long Dispose may wait for its goodbye to be written. Tests replace it.</summary>
+        internal int DisposeWaitMillis { get; set; } = 250;
 
         internal ClientOptions CheckedCopy()
         {

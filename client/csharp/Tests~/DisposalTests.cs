@@ -30,6 +30,48 @@ internal static class DisposalTests
         Assert.Equal(true, f.Client.CloseAsync().IsCompletedSuccessfully);
     }
 
+    public static void DisposeSaysGoodbyeAfterAnyHello()
+    {
+        foreach (var (isDown, holdsWelcome, goodbyes) in new[] { (false, false, 1), (false, true, 1), (true, false, 0) })
+        {
+            using var f = new FakeCluster { IsDown = _ => isDown, HoldsWelcome = holdsWelcome };
+            _ = f.Client.ConnectAsync();
+            f.Advance();
+            f.Client.Dispose();
+            Assert.Equal(goodbyes, f.Requests().Count(request => request.CloseSession != null));
+        }
+    }
+
+    public static void ALostSessionGetsNoGoodbye()
+    {
+        using var f = new FakeCluster();
+        _ = f.Client.ConnectAsync();
+        f.Advance();
+        f.Client.Reconnect();
+        Assert.Equal(0, f.Requests(100).Length);
+    }
+
+    public static void DisposeOnAnotherThreadWaitsForTheGoodbye()
+    {
+        using var frames = new MainThread();
+        using var f = new FakeCluster(options => (options.Polled, options.Will, options.DisposeWaitMillis) = (false, new(), Timeout.Infinite));
+        _ = f.Client.ConnectAsync();
+        while (frames.HasWork) frames.RunFrame();
+        var (hasFrameBegun, hasWaited) = (false, false);
+        void Quit()
+        {
+            f.Client.Dispose();
+            hasWaited = Volatile.Read(ref hasFrameBegun);
+        }
+        var quitting = new Thread(Quit) { IsBackground = true };
+        quitting.Start();
+        SpinWait.SpinUntil(() => !quitting.IsAlive || frames.HasWork && quitting.ThreadState.HasFlag(ThreadState.WaitSleepJoin));
+        Volatile.Write(ref hasFrameBegun, true);
+        frames.RunFrame();
+        Assert.Completes(Task.Run(quitting.Join));
+        Assert.Equal(true, hasWaited);
+    }
+
     public static void DisposeDoesNotNestInTheFailuresThatItCauses()
     {
         using var frames = new MainThread();

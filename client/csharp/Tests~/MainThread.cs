@@ -9,6 +9,8 @@ internal sealed class MainThread : SynchronizationContext, IDisposable
 
     public MainThread() => SetSynchronizationContext(this);
 
+    public bool HasWork => !_steps.IsEmpty;
+
     public void RunOne()
     {
         if (_steps.TryDequeue(out var step)) step();

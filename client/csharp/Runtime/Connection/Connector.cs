@@ -40,6 +40,8 @@ namespace Quorate
             foreach (var session in new[] { _attempt, _link.Session }) session?.Fail("was left at the app's request");
         }
 
+        public Task SayGoodbye() => Task.WhenAll(new[] { _attempt, _link.Session }.Select(session => session?.SayGoodbye() ?? Task.CompletedTask));
+
         public async Task RunAsync()
         {
             try

@@ -39,6 +39,9 @@ namespace Quorate
         /// <summary>Whether the app has disposed the client. It is set before the steps that still wait.</summary>
         public bool IsFinished => Volatile.Read(ref _isFinished) == 1;
 
+        /// <summary>Whether this thread is inside a step, and so must not wait for another.</summary>
+        public bool IsInStep => Monitor.IsEntered(_timers);
+
         public override SynchronizationContext CreateCopy() => this;
 
         public override void Post(SendOrPostCallback d, object? state) => Post(() => d(state));
@@ -165,15 +168,16 @@ namespace Quorate
 
         /// <summary>
         /// Queues the client's end, and runs what is left if the app expects its events here. That work is bounded, because
-        /// new calls add no step. Later steps, as of an aborted transfer, need no Poll. Only the first call has an effect.
+        /// new calls add no step. Later steps, as of an aborted transfer, need no Poll. A second call only returns false.
         /// </summary>
-        public void Finish(Action end)
+        public bool Finish(Action end)
         {
-            if (Interlocked.Exchange(ref _isFinished, 1) == 1) return;
+            if (Interlocked.Exchange(ref _isFinished, 1) == 1) return false;
             Post(end);
             if (_isPolled || _host != null && Current == _host) Drain(untilEmpty: true);
             _isPolled = false;
             Schedule();
+            return true;
         }
 
         /// <summary>Reporting the failure of a logger or an error handler would call it again.</summary>

@@ -11,6 +11,7 @@ namespace Quorate
         /// <summary>How much may wait for a game that does not poll. Past that, the client reconnects and resumes.</summary>
         public const int MaxUnreadBytes = 16 << 20;
         private const int MessageOverhead = 128;
+        private const ulong GoodbyeId = ulong.MaxValue; // no call has it
 
         // Silence is counted in ticks, not read from a clock: a suspended app has missed no response.
         private const int TicksOfSilence = 4, TicksWhileIdle = 8;
@@ -21,7 +22,7 @@ namespace Quorate
         private readonly List<ServerFrame> _early = new();
         private Action<ServerFrame> _onFrame;
         private ISocket? _socket;
-        private bool _isWelcomed, _isLeaving, _isFlooded;
+        private bool _isOpen, _isWelcomed, _isLeaving, _isFlooded;
         private int _unreadBytes, _quietTicks;
         private int? _ticksSincePing;
         private long _wroteMillis, _beganMillis;
@@ -67,6 +68,16 @@ namespace Quorate
             _socket!.Send(Codec.Encode(writer => writer.WriteNested(frame.Visit)));
         });
 
+        /// <summary>
+        /// Ends the session at the node without a will, and expects no response. The node may have admitted a hello
+        /// whose welcome is still on its way. The task completes when the frame would survive the process, if the socket can tell.
+        /// </summary>
+        public Task SayGoodbye()
+        {
+            if (_isOpen) Write(new() { Request = new() { Id = GoodbyeId, CloseSession = new() } });
+            return (_socket as DefaultSocket)?.Written ?? Task.CompletedTask;
+        }
+
         public void Leave()
         {
             _isLeaving = true;
@@ -76,7 +87,11 @@ namespace Quorate
         public QuorateException Fail(string what, Exception? cause = null, ErrorCode code = ErrorCode.Unavailable) =>
             Life.End(new(code, $"{Servers.HttpBase(Server)} {what}", cause));
 
-        public void OnOpen() => _loop.Post(() => Write(new() { Hello = _hello }));
+        public void OnOpen() => _loop.Post(() =>
+        {
+            _isOpen = true;
+            Write(new() { Hello = _hello });
+        });
 
         public void OnMessage(byte[] message)
         {
