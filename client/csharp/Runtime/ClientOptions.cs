@@ -66,7 +66,7 @@ namespace Quorate
             if (severity == LogSeverity.Error) Console.Error.WriteLine("quorate: " + line);
         };
 
-        /// <summary>How long a node may be silent while it owes a response, before the client leaves it.</summary>
+        /// <summary>How long a node may be silent while it owes a response, before the client leaves it. Each KiB of a message ends a silence.</summary>
         public TimeSpan Silence { get; set; } = TimeSpan.FromSeconds(10);
 
         /// <summary>How long connecting to one node and signing in may take.</summary>

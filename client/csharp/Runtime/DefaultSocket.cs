@@ -85,7 +85,7 @@ namespace Quorate
                 await _socket.ConnectAsync(url, default);
                 _isOpen = true;
                 _listener.OnOpen();
-                var buffer = new byte[16 << 10];
+                var buffer = new byte[Session.ProgressBytes]; // a receive may wait until its buffer is full
                 using var message = new MemoryStream();
                 while (true)
                 {
@@ -95,7 +95,11 @@ namespace Quorate
                     if (part.MessageType == WebSocketMessageType.Text) throw new FormatException("the node has sent a text message");
                     if (message.Length > Session.MaxUnreadBytes) throw new FormatException("the node's message is too large");
                     message.Write(buffer, 0, part.Count);
-                    if (!part.EndOfMessage) continue;
+                    if (!part.EndOfMessage)
+                    {
+                        (_listener as ISocketProgressListener)?.OnProgress(part.Count);
+                        continue;
+                    }
                     _listener.OnMessage(message.ToArray());
                     message.SetLength(0);
                 }

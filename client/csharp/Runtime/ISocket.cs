@@ -24,4 +24,14 @@ namespace Quorate
         /// <summary>Reports a close with its status, or a failure with status 0.</summary>
         void OnClose(int status, Exception? cause = null);
     }
+
+    /// <summary>
+    /// The listener that the client gives to a socket also has this interface. Without its reports,
+    /// a message that takes longer than <see cref="ClientOptions.Silence"/> to arrive looks like a dead link.
+    /// </summary>
+    public interface ISocketProgressListener : ISocketListener
+    {
+        /// <summary>Reports that so many more bytes of an unfinished message have arrived.</summary>
+        void OnProgress(int bytes);
+    }
 }

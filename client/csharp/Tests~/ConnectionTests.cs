@@ -72,6 +72,28 @@ internal static class ConnectionTests
         }
     }
 
+    public static void ArrivingBytesAreASignOfLife()
+    {
+        // Returns how long the session lasts after a minute in which the node sends something each second.
+        static int Outlasts(Action<FakeCluster> send)
+        {
+            using var f = new FakeCluster { IsSilent = true };
+            var (lost, millis) = (0, 0);
+            f.Client.Disconnected += _ => lost++;
+            _ = f.Client.SendAsync("c", "x");
+            for (var second = 0; second < 60; second++)
+            {
+                f.Advance(1000);
+                send(f);
+            }
+            for (; lost == 0 && millis < 60_000; millis += 10) f.Advance(10);
+            return millis;
+        }
+        Assert.Equal(12_500, Outlasts(f => f.Send(new() { Pong = new() })));
+        Assert.Equal(12_500, Outlasts(f => ((ISocketProgressListener)f.Listener).OnProgress(Session.ProgressBytes)));
+        Assert.Equal(0, Outlasts(f => ((ISocketProgressListener)f.Listener).OnProgress(8)));
+    }
+
     public static void ARateLimitHoldsItsConversation()
     {
         using var f = new FakeCluster();

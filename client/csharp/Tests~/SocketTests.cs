@@ -26,6 +26,15 @@ internal static class SocketTests
         Assert.Equal((0, 4009), (await node.ReadUntilCloseAsync(), await heard.Closed.Task));
     });
 
+    public static void AnUnfinishedFrameIsReported() => WithSocket(async (node, _, heard) =>
+    {
+        byte[] start = [0x82, 126, 0x10, 0, .. new byte[1024]]; // of a binary frame with 4096 bytes
+        await node.Stream.WriteAsync(start);
+        Assert.Equal(true, await heard.Progress.Task > 0);
+        await node.Stream.WriteAsync(new byte[3072]);
+        Assert.Equal(4096, (await heard.Message.Task).Length);
+    });
+
     private static void WithSocket(Func<LoopbackNode, DefaultSocket, Listener, Task> test) => Assert.Completes(Task.Run(async () =>
     {
         using var node = new LoopbackNode();
@@ -35,13 +44,16 @@ internal static class SocketTests
         await test(node, socket, heard);
     }));
 
-    private sealed class Listener : ISocketListener
+    private sealed class Listener : ISocketProgressListener
     {
         public TaskCompletionSource Opened { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<int> Progress { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
         public TaskCompletionSource<byte[]> Message { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
         public TaskCompletionSource<int> Closed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public void OnOpen() => Opened.SetResult();
+
+        public void OnProgress(int bytes) => Progress.TrySetResult(bytes);
 
         public void OnMessage(byte[] message) => Message.SetResult(message);
 

@@ -6,10 +6,13 @@ using System.Threading.Tasks;
 namespace Quorate
 {
     /// <summary>One connection to a node, from the hello to the close.</summary>
-    internal sealed class Session : ISocketListener
+    internal sealed class Session : ISocketProgressListener
     {
         /// <summary>How much may wait for a game that does not poll. Past that, the client reconnects and resumes.</summary>
         public const int MaxUnreadBytes = 16 << 20;
+
+        /// <summary>How much of an unfinished message is a sign of life. Pongs that vanish into a truncated frame must not be one.</summary>
+        public const int ProgressBytes = 1024;
         private const int MessageOverhead = 128;
         private const ulong GoodbyeId = ulong.MaxValue; // no call has it
 
@@ -23,7 +26,7 @@ namespace Quorate
         private Action<ServerFrame> _onFrame;
         private ISocket? _socket;
         private bool _isOpen, _isWelcomed, _isLeaving, _isFlooded;
-        private int _unreadBytes, _quietTicks;
+        private int _unreadBytes, _trickledBytes, _quietTicks;
         private int? _ticksSincePing;
         private long _wroteMillis, _beganMillis;
 
@@ -101,6 +104,8 @@ namespace Quorate
             else _loop.Post(() => Guard(() => Read(message)));
         }
 
+        public void OnProgress(int bytes) => Interlocked.Add(ref _trickledBytes, bytes);
+
         public void OnClose(int status, Exception? cause = null)
         {
             var code = status switch
@@ -128,8 +133,14 @@ namespace Quorate
         private void Read(byte[] message)
         {
             Interlocked.Add(ref _unreadBytes, -message.Length - MessageOverhead);
-            (_quietTicks, _ticksSincePing) = (0, null);
+            MarkHeard();
             for (var frames = new Codec(message); frames.HasMore && Life.Error == null;) Take(FieldTypes.ServerFrame.Read(frames));
+        }
+
+        private void MarkHeard()
+        {
+            Interlocked.Exchange(ref _trickledBytes, 0);
+            (_quietTicks, _ticksSincePing) = (0, null);
         }
 
         private void Take(ServerFrame frame)
@@ -165,6 +176,7 @@ namespace Quorate
             while (true)
             {
                 await _loop.DelayAsync(Math.Max(Math.Min(silenceMillis, heartbeat) / TicksOfSilence, 1), Life.Token);
+                if (Volatile.Read(ref _trickledBytes) >= ProgressBytes) MarkHeard();
                 if (_ticksSincePing != null)
                 {
                     if (++_ticksSincePing >= TicksOfSilence - 1) Fail("does not respond");
