@@ -148,6 +148,19 @@ internal static class ReceivingTests
         Assert.Equal((true, true), (done.IsCompletedSuccessfully, content.SequenceEqual(copy.ToArray())));
     }
 
+    public static void ADownloadNeedsNoPollBetweenRecords()
+    {
+        using var body = new Records(new byte[1 << 20]);
+        using var f = new FakeCluster(options => options.HttpHandler = new RuntimeHandler(body));
+        using var copy = new MemoryStream();
+        var done = f.Client.DownloadAsync("c", "file", copy);
+        f.Answer(new() { FileLinks = new() { Links = { new() { Original = new() { Url = "/file", Size = 1 << 20 } } } } });
+        body.Arrived.SetResult();
+        Assert.Completes(body.Drained.Task);
+        while (!done.IsCompleted) f.Advance();
+        Assert.Equal((true, 1L << 20), (done.IsCompletedSuccessfully, copy.Length));
+    }
+
     private static Response Subscribed(ulong after) => new() { Subscribed = new() { Logs = { new() { After = after, Last = after } } } };
 
     private static LogBatch Batch(ulong after, ulong upto)
@@ -155,6 +168,33 @@ internal static class ReceivingTests
         var batch = new LogBatch { Log = new() { Conversation = "c" }, After = after, Upto = upto };
         while (++after <= upto) batch.Entries.Add(new() { Offset = after, Message = new() { From = "bob", Seq = after } });
         return batch;
+    }
+
+    /// <summary>A body as on Mono over TLS: each read yields one record, and completes on the thread pool.</summary>
+    private sealed class Records(byte[] content) : MemoryStream(content)
+    {
+        public TaskCompletionSource Arrived { get; } = new();
+        public TaskCompletionSource Drained { get; } = new();
+
+        public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) => Arrived.Task.ContinueWith(_ =>
+        {
+            var read = Read(buffer, offset, Math.Min(count, 16 << 10));
+            if (Position == Length) Drained.TrySetResult();
+            return read;
+        }, TaskScheduler.Default);
+    }
+
+    private sealed class Unbuffered(Stream body) : StreamContent(body)
+    {
+        private readonly Stream _body = body;
+
+        protected override Task<Stream> CreateContentReadStreamAsync() => Task.FromResult(_body);
+    }
+
+    private sealed class RuntimeHandler(Stream body) : HttpClientHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+            Task.FromResult(new HttpResponseMessage(HttpStatusCode.PartialContent) { Content = new Unbuffered(body) });
     }
 
     private sealed class Proxy(byte[] content) : HttpMessageHandler

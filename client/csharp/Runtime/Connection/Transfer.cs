@@ -24,10 +24,14 @@ namespace Quorate
         private readonly HttpMessageInvoker _http;
         private readonly IProgress<long>? _progress;
         private readonly CancellationToken _cancel;
+        private readonly bool _readsOnPool;
         private int _failures;
 
-        public Transfer(Link link, HttpMessageHandler? handler, IProgress<long>? progress, CancellationToken cancel) =>
+        public Transfer(Link link, HttpMessageHandler? handler, IProgress<long>? progress, CancellationToken cancel)
+        {
             (_link, _http, _progress, _cancel) = (link, new(handler ?? new HttpClientHandler(), handler == null), progress, cancel);
+            _readsOnPool = UsesThreads(handler);
+        }
 
         public void Dispose() => _http.Dispose();
 
@@ -68,6 +72,10 @@ namespace Quorate
                 done += part?.Length ?? 0;
             }
         }
+
+        /// <summary>The runtime's handler needs threads anyway. An app's own may have none, as in WebGL, or need the main thread.</summary>
+        private static bool UsesThreads(HttpMessageHandler? handler) =>
+            handler is DelegatingHandler outer ? UsesThreads(outer.InnerHandler) : handler is null or HttpClientHandler;
 
         private static async Task<byte[]> ReadAsync(Stream stream, int most, CancellationToken cancel)
         {
@@ -129,7 +137,9 @@ namespace Quorate
                 using var response = await _http.SendAsync(request, scope.Token);
                 using var body = response.Content == null ? Stream.Null : await response.Content.ReadAsStreamAsync();
                 if (!response.IsSuccessStatusCode) throw RefusalOf(response, Encoding.UTF8.GetString(await ReadAsync(body, MaxErrorBytes, scope.Token)));
-                var result = await read(response.StatusCode, body, scope.Token);
+                // On the loop, each read that is not ready costs a frame, and on Mono a read yields one TLS record.
+                Task<byte[]> Read() => read(response.StatusCode, body, scope.Token);
+                var result = await (_readsOnPool ? Task.Run(Read) : Read());
                 _failures = 0;
                 return result;
             }
