@@ -9,21 +9,28 @@ namespace Quorate
     /// <summary>A socket over <see cref="ClientWebSocket"/>, which reads and writes on the thread pool.</summary>
     public sealed class DefaultSocket : ISocket
     {
-        private readonly ClientWebSocket _socket = new();
+        internal const string Subprotocol = "quorate.v1";
+
+        private readonly CancellationTokenSource _abort = new();
         private readonly ISocketListener _listener;
         private readonly Task _reading;
+        private WebSocket _socket;
         private Task _writing = Task.CompletedTask;
         private int _isClosing;
         private volatile bool _isOpen, _isDisposed;
 
-        /// <summary>Starts to connect. <paramref name="configure"/> can set a proxy, or trust a private CA.</summary>
+        /// <summary>
+        /// Starts to connect. <paramref name="configure"/> can trust a private CA with RemoteCertificateValidationCallback.
+        /// It can also set a proxy, which Mono ignores.
+        /// </summary>
         public DefaultSocket(Uri url, ISocketListener listener, Action<ClientWebSocketOptions>? configure = null)
         {
-            _listener = listener;
-            _socket.Options.AddSubProtocol("quorate.v1");
-            _socket.Options.KeepAliveInterval = TimeSpan.Zero; // the protocol has its own pings
-            configure?.Invoke(_socket.Options);
-            _reading = Task.Run(() => ReadAsync(url));
+            var client = new ClientWebSocket();
+            (_listener, _socket) = (listener, client);
+            client.Options.AddSubProtocol(Subprotocol);
+            client.Options.KeepAliveInterval = TimeSpan.Zero; // the protocol has its own pings
+            configure?.Invoke(client.Options);
+            _reading = Task.Run(() => ReadAsync(url, client));
         }
 
         /// <summary>How long the close may take after Dispose. Tests replace it.</summary>
@@ -50,8 +57,17 @@ namespace Quorate
         {
             // Reading goes on until the node's close. Unread bytes would cause a reset, which can discard the last message.
             if (_isOpen) await Task.WhenAny(Task.WhenAll(CloseAsync(), _reading), Task.Delay(LingerMillis)).ConfigureAwait(false);
-            _socket.Abort();
-            _socket.Dispose();
+            _abort.Cancel();
+        }
+
+        private void Adopt(WebSocket socket)
+        {
+            _socket = socket;
+            _abort.Token.Register(() =>
+            {
+                socket.Abort();
+                socket.Dispose();
+            });
         }
 
         /// <summary>Sends the one close frame, which either begins the closing handshake or answers the node's.</summary>
@@ -78,11 +94,13 @@ namespace Quorate
             }
         }
 
-        private async Task ReadAsync(Uri url)
+        private async Task ReadAsync(Uri url, ClientWebSocket client)
         {
             try
             {
-                await _socket.ConnectAsync(url, default);
+                Adopt(client);
+                if (TlsHandshake.IsNeeded(url, client.Options)) Adopt(await TlsHandshake.ConnectAsync(url, client.Options, _abort.Token));
+                else await client.ConnectAsync(url, default);
                 _isOpen = true;
                 _listener.OnOpen();
                 var buffer = new byte[Session.ProgressBytes]; // a receive may wait until its buffer is full
