@@ -57,6 +57,7 @@ namespace Quorate
             _link.Refused += error => Announce(LogSeverity.Debug, "retrying: " + error.Summary, () => Refused?.Invoke(error));
             _link.Life.Token.Register(() =>
             {
+                _loop.EndReason = Error;
                 _loop.Log(LogSeverity.Info, "ended: " + Error!.Summary);
                 _loop.EmitAlways(() => Ended?.Invoke(Error!));
                 _changed.Notify();

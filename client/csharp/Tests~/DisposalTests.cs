@@ -30,6 +30,17 @@ internal static class DisposalTests
         Assert.Equal(true, f.Client.CloseAsync().IsCompletedSuccessfully);
     }
 
+    public static void DisposeKeepsAnEarlierReason()
+    {
+        using var frames = new MainThread();
+        using var f = new FakeCluster { Refuse = _ => FakeCluster.Error(ErrorCode.Forbidden) };
+        f.Fails(ErrorCode.Forbidden, f.Client.ConnectAsync());
+        f.Client.Dispose();
+        var late = f.Client.ConnectAsync();
+        frames.RunFrame();
+        f.Fails(ErrorCode.Forbidden, late);
+    }
+
     public static void DisposeSaysGoodbyeAfterAnyHello()
     {
         foreach (var (isDown, holdsWelcome, goodbyes) in new[] { (false, false, 1), (false, true, 1), (true, false, 0) })

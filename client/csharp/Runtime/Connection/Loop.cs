@@ -34,6 +34,9 @@ namespace Quorate
 
         public event Action<QuorateException>? Failed;
 
+        /// <summary>Why the client has ended, which may have been before Dispose. Calls after Dispose fail with it.</summary>
+        public QuorateException? EndReason { get; set; }
+
         public long Now => _options.Clock();
 
         /// <summary>Whether the app has disposed the client. It is set before the steps that still wait.</summary>
@@ -76,7 +79,7 @@ namespace Quorate
             {
                 // An app may answer each failure with a new call. A step would keep Finish from returning,
                 // and a task that has failed already would never let the app's loop yield.
-                PostToHost(_ => result.SetException(QuorateException.Closed()));
+                PostToHost(_ => result.SetException(EndReason ?? QuorateException.Closed()));
                 return result.Task;
             }
             Post(async () =>
