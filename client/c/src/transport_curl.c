@@ -16,6 +16,8 @@
 #include "websocket.h"
 
 enum { MAX_UNREAD_BYTES = 256 * 1024 };
+// CURLMOPT_QUICK_EXIT. A game may run with a newer libcurl than the one whose headers it was built with.
+enum { MULTI_QUICK_EXIT = CURLOPTTYPE_LONG + 21 };
 
 typedef struct qr_network {
   CURLM *multi;
@@ -235,6 +237,9 @@ bool qr_default_transport(quorate_transport *transport, const char *ca_file, quo
   *transport =
       (quorate_transport){sizeof *transport, network, open_connection, send_message, read_connection, close_connection};
   network->multi = curl_multi_init();
+  // Since 8.20, lookups belong to the multi handle, whose cleanup would wait for them. Older versions refuse the
+  // option.
+  if (network->multi) curl_multi_setopt(network->multi, (CURLMoption)MULTI_QUICK_EXIT, 1L);
   network->upload_headers = curl_slist_append(NULL, "Content-Type: application/octet-stream");
   if (ca_file) network->ca_file = qr_concat(ca_file, NULL);
   return network->multi && network->upload_headers && (!ca_file || network->ca_file);

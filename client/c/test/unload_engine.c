@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-static atomic_bool started, unloaded, exited;
+static atomic_bool unloaded;
+static atomic_int started, exited;  // threads. libcurl may use one for each IP version
 static pthread_key_t exit_key;
 
 static void require(bool condition, const char *failure) {
@@ -20,14 +21,14 @@ static void require(bool condition, const char *failure) {
 // Runs when the thread has left libcurl's code.
 static void on_thread_exit(void *value) {
   (void)value;
-  exited = true;
+  exited++;
 }
 
 // Replaces libc's function for libcurl's thread.
 int getaddrinfo(const char *name, const char *service, const void *hints, void *result) {
   (void)name, (void)service, (void)hints, (void)result;
+  if (!pthread_getspecific(exit_key)) started++;
   pthread_setspecific(exit_key, &exit_key);
-  started = true;
   while (!unloaded) usleep(1000);
   return -1;
 }
@@ -50,6 +51,6 @@ int main(int argc, char **argv) {
   require(!dlopen(argv[1], RTLD_NOW | RTLD_NOLOAD), "the plugin is still loaded");
 #endif
   unloaded = true;
-  while (!exited) usleep(1000);
+  while (exited < started) usleep(1000);
   return 0;
 }
