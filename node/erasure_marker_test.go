@@ -38,7 +38,6 @@ var mayRemain = map[string]string{
 	"update_conversation.set":          usedByOthers,
 	"set_policy.policy.roles":          usedByOthers,
 	"change_counters.set":              usedByOthers,
-	"change_counters.add":              usedByOthers,
 	"lean: current attributes":         usedByOthers,
 	"lean: object":                     "only the app knows whose its objects are",
 	"lean: shared file":                "another user has uploaded the same bytes",

@@ -59,7 +59,8 @@ func TestSubscribersAreStrangers(t *testing.T) {
 		s.does("zed", "react", `{"conversation":"~broadcast","id":%q,"emoji":"👍"}`, all)
 		s.does("zed", "react", `{"conversation":"clinic","id":%q,"emoji":"👍"}`, poll)
 		s.does("zed", "vote", `{"conversation":"clinic","id":%q,"options":[0]}`, poll)
-		s.does("zed", "follow_thread", `{"conversation":"clinic","thread":%q}`, poll)
+		root := s.postPoll("clinic") // a targeted message has no thread
+		s.does("zed", "follow_thread", `{"conversation":"clinic","thread":%q}`, root)
 		s.does("zed", "set_member", `{"conversation":"clinic","nickname":"zed's clinic"}`)
 		s.does("zed", "move_cursor", `{"conversation":"clinic","read_seq":1}`)
 		s.does("", "mute", `{"conversation":"clinic","users":["zed"]}`)
@@ -77,10 +78,13 @@ func TestSubscribersAreStrangers(t *testing.T) {
 			}
 		}
 		s.says("[1 1]", counts)
-		seen["stream"] = fmt.Sprintf("%+v", sure(stream.Next(s.ctx)).Messages)
+		for !strings.Contains(seen["stream"], string(root)) { // a batch may only move the cursor
+			seen["stream"] += fmt.Sprintf("%+v", sure(stream.Next(s.ctx)).Messages)
+		}
 		watched, _ := eve.list.All()
 		seen["chat list"] = fmt.Sprintf("%+v %+v", eve.chat("clinic").Last, pick(watched, func(c client.Chat) string { return fmt.Sprintf("%+v", c.Last) }))
 		seen["members"] = s.answerFor("eve", "get_conversation", `{"conversation":"clinic","members":10}`)
+		seen["followers"] = s.answerFor("eve", "list_thread_followers", `{"conversation":"clinic","thread":%q}`, root)
 		where := func(condition string) *leanpb.ConvCommand {
 			return &leanpb.ConvCommand{Where: &leanpb.JsonObjectMessage{Data: &condition}}
 		}
@@ -137,7 +141,7 @@ func TestAccountsCannotBeProbed(t *testing.T) {
 				if !strings.Contains(body, `"C`) {
 					delete(answers, op)
 				} else if strings.Contains(body, `"ann"`) || strings.Contains(body, `"joe"`) {
-					answers[op] += s.answerFor("eve", op, "%s", strings.NewReplacer(`"C"`, `"shop"`, "ann", user, "joe", user).Replace(body))
+					answers[op] += s.answerFor("eve", op, "%s", strings.NewReplacer(`"C"`, `"shop"`, `"C-new"`, `"shop"`, "ann", user, "joe", user).Replace(body))
 				}
 			}
 			for _, op := range []string{"set_chats", "block_conversation"} { // their answers are offsets of Eve's own log

@@ -164,6 +164,8 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 // check refuses a move for a user who has no cursors in the conversation.
 func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Refusal {
 	switch refusal := c.live(t.Stamp); {
+	case isOthersThread(m.Conversation, m.User) && t.AtLevel(privateAccountsLevel):
+		return kernel.NotMember
 	case refusal != kernel.None:
 		return refusal
 	case h.Actor != "" && h.Actor != m.User:

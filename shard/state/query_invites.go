@@ -50,6 +50,9 @@ func (s Groups) PreviewLink(r Reader, secret string) (InvitePreview, error) {
 // PreviewInvitation returns the reader's own invitation, if they could accept it.
 func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
 	return s.preview(r, func(c conversationView) (*Invite, *kernel.RefusedError) {
+		if isOthersThread(r.Conversation, r.User) {
+			return nil, &kernel.RefusedError{Refusal: kernel.NotMember}
+		}
 		if refusal := c.live(c.v.Now()); refusal != kernel.None {
 			return nil, &kernel.RefusedError{Refusal: refusal}
 		}

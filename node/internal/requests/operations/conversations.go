@@ -75,7 +75,9 @@ func readConversation(from *call, st *state.State, r state.Reader, memberLimit i
 		return nil, denied
 	}
 	c, err := st.Conversation(r.App, r.Conversation)
-	if err != nil {
+	if _, refused := errors.AsType[*kernel.RefusedError](err); refused && denied != nil {
+		return nil, denied // another user's private chat with an account looks the same whether it exists or not
+	} else if err != nil {
 		return nil, err
 	}
 	if denied != nil {
