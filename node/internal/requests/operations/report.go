@@ -92,7 +92,7 @@ func reportGroup(ctx context.Context, c *call, reports moderation.Reports) error
 	if _, ofAccount := state.ServiceOf(id); ofAccount || state.IsPair(id) || id == state.BroadcastLog || group.GetKind() == pb.Kind_KIND_SYSTEM {
 		return wire.Errorf(wire.CodeInvalid, c.Op, "conversation %s is not a group: report one of its messages, or a user", id)
 	}
-	owner, err := queryOwner(ctx, c, id)
+	owner, err := c.searchClient().Owner(ctx, string(id)) // not its creator, who may have left long ago
 	if err != nil {
 		return err
 	}
@@ -104,16 +104,6 @@ func reportGroup(ctx context.Context, c *call, reports moderation.Reports) error
 		By: c.caller.User, Reason: r.GetReason(), Conversation: id, Group: shown, Message: moderation.Reported{From: owner},
 	})
 	return err
-}
-
-// queryOwner returns who answers for a group now, or "" if nobody owns it. Its creator may have left long ago.
-func queryOwner(ctx context.Context, c *call, id wire.ConversationID) (wire.UserID, error) {
-	list := &pb.ListMembers{Conversation: string(id), Role: pb.Role_ROLE_OWNER, Limit: 1}
-	resp, err := c.Shards.Query(ctx, protocol.Caller{App: c.caller.App}, string(id), &pb.Request{Op: &pb.Request_ListMembers{ListMembers: list}})
-	if owners := resp.GetMembers().GetMembers(); len(owners) > 0 {
-		return wire.UserID(owners[0].GetUser()), nil
-	}
-	return "", err
 }
 
 // reportUser reports a user. The report includes their current name, avatar and status, because they could change those

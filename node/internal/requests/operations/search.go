@@ -20,8 +20,12 @@ func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Re
 			return nil, err
 		}
 		defer permits.Release(by)
-		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Queries: c.Shards.Queries()}, ctx, c.req)
+		return handler(c.searchClient(), ctx, c.req)
 	})
+}
+
+func (c *call) searchClient() search.Client {
+	return search.Client{Chat: c.Shards.Chat(c.caller), Queries: c.Shards.Queries()}
 }
 
 // AnswerDirectory is the handler of [search.DirectoryQuery].

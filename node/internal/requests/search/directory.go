@@ -77,13 +77,19 @@ func (c Client) ownerOf(ctx context.Context, group *pb.Conversation) (wire.UserI
 	if group.GetMemberCount() == 0 {
 		return wire.UserID(group.GetCreator()), nil
 	}
-	list := &pb.Request_ListMembers{ListMembers: &pb.ListMembers{Conversation: group.GetId(), Role: pb.Role_ROLE_OWNER, Limit: 1}}
-	resp, err := c.Chat.Host.Query(ctx, protocol.Caller{App: c.Chat.App}, group.GetId(), &pb.Request{Op: list})
-	if owners := resp.GetMembers().GetMembers(); len(owners) > 0 {
-		return wire.UserID(owners[0].GetUser()), nil
-	}
+	owner, err := c.Owner(ctx, group.GetId())
 	if unreadable(err) { // it was destroyed meanwhile
 		return "", nil
+	}
+	return owner, err
+}
+
+// Owner returns a group's current owner, or "" if it has none. It reads as the app, so the caller need not be a member.
+func (c Client) Owner(ctx context.Context, group string) (wire.UserID, error) {
+	list := &pb.Request_ListMembers{ListMembers: &pb.ListMembers{Conversation: group, Role: pb.Role_ROLE_OWNER, Limit: 1}}
+	resp, err := c.Chat.Host.Query(ctx, protocol.Caller{App: c.Chat.App}, group, &pb.Request{Op: list})
+	if owners := resp.GetMembers().GetMembers(); len(owners) > 0 {
+		return wire.UserID(owners[0].GetUser()), nil
 	}
 	return "", err
 }
