@@ -102,11 +102,11 @@ func (q *request) countUnread(client, publicID string) (any, error) {
 	}
 	var ids []string
 	if publicID != "" {
-		id, err := q.conversationOf(publicID, 0, codeConvNotFound)
+		id, kind, err := q.findConversation(publicID, 0, codeConvNotFound)
 		if err != nil {
 			return nil, err
 		}
-		if err := q.checkSubscribersHidden(id); err != nil {
+		if err := q.checkSubscribersHidden(kind); err != nil {
 			return nil, err
 		}
 		ids = []string{string(id)}

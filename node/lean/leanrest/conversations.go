@@ -28,24 +28,30 @@ func (q *request) conversation(notFoundCode int) (wire.ConversationID, error) {
 // conversationOf converts the conversation id that a client uses to the id under which the conversation is stored. It
 // checks that the conversation exists. Unless kind is 0, it also checks the kind.
 func (q *request) conversationOf(publicID string, kind state.Preset, notFoundCode int) (wire.ConversationID, error) {
+	id, _, err := q.findConversation(publicID, kind, notFoundCode)
+	return id, err
+}
+
+// findConversation is like conversationOf, but also returns the conversation's kind.
+func (q *request) findConversation(publicID string, kind state.Preset, notFoundCode int) (wire.ConversationID, state.Preset, error) {
 	id, temporary := leandoc.StoredID(publicID)
 	if err := wire.ValidID(string(id)); err != nil {
-		return "", badRequest(codeMissing, "the conversation's id %v", err)
+		return "", 0, badRequest(codeMissing, "the conversation's id %v", err)
 	}
 	found, exposure, err := q.presetOf(id)
 	switch {
 	case err != nil && failure404(err) == nil:
-		return "", err
+		return "", 0, err
 	case err != nil, q.hides(exposure), temporary != (found == state.PresetTemporary), found > state.PresetTemporary: // the kinds after PresetTemporary are internal, and clients never get their ids
-		return "", &failure{status: http.StatusNotFound, code: notFoundCode, text: "there is no conversation " + publicID}
+		return "", 0, &failure{status: http.StatusNotFound, code: notFoundCode, text: "there is no conversation " + publicID}
 	case kind == 0 || kind == found || kind == state.PresetBasic && found == state.PresetTemporary:
-		return id, q.checkExposure(exposure)
+		return id, found, q.checkExposure(exposure)
 	case kind == state.PresetSystem:
-		return "", badRequest(codeSystemRequired, "%s is no service conversation", publicID)
+		return "", 0, badRequest(codeSystemRequired, "%s is no service conversation", publicID)
 	case kind == state.PresetRoom:
-		return "", badRequest(codeRoomRequired, "%s is no chat room", publicID)
+		return "", 0, badRequest(codeRoomRequired, "%s is no chat room", publicID)
 	default:
-		return "", badRequest(codeNormalRequired, "%s is a chat room or a service conversation", publicID)
+		return "", 0, badRequest(codeNormalRequired, "%s is a chat room or a service conversation", publicID)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/state"
-	"github.com/quorate/quorate/wire"
 )
 
 // isAnonymous reports whether a request accesses conversations with only the app key. Such a request has no user, so it
@@ -35,13 +34,9 @@ func (q *request) checkExposure(e state.Exposure) error {
 
 // checkSubscribersHidden refuses a request with a public app key that would show whether a user subscribes to a service
 // conversation.
-func (q *request) checkSubscribersHidden(id wire.ConversationID) error {
-	if !q.isAnonymous() {
-		return nil
-	}
-	preset, _, err := q.presetOf(id)
-	if err == nil && preset == state.PresetSystem {
+func (q *request) checkSubscribersHidden(kind state.Preset) error {
+	if kind == state.PresetSystem && q.isAnonymous() {
 		return &failure{status: http.StatusForbidden, code: codeForbidden, text: "a service conversation's subscribers are private: this request needs the master key"}
 	}
-	return err
+	return nil
 }

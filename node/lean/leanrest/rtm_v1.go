@@ -45,12 +45,7 @@ func (q *request) target(publicID string) (wire.ConversationID, state.Preset, er
 	if publicID == "" {
 		return "", 0, badRequest(codeMissing, "conv_id is missing")
 	}
-	id, err := q.conversationOf(publicID, 0, codeInvalidTarget)
-	if err != nil {
-		return "", 0, err
-	}
-	kind, _, err := q.presetOf(id)
-	return id, kind, err
+	return q.findConversation(publicID, 0, codeInvalidTarget)
 }
 
 // v1History reads messages of a conversation, of one sender, or of the app.
