@@ -197,7 +197,7 @@ func (r Reports) List(ctx context.Context, app wire.AppID, w Wanted) ([]*Report,
 		s.Order = "-updatedAt"
 	}
 	if w.User != "" {
-		where["$or"] = []condition{{"report.message.from": w.User}, {"report.message.editor": w.User}}
+		where["$or"] = aboutUser(w.User)
 	}
 	return r.find(ctx, s, where)
 }

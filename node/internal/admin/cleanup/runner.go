@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -80,9 +81,7 @@ func (r *Runner) runShard(ctx context.Context, replica *replicas.Replica) (more 
 			j := &job{RunningCleanup: page[i], router: r.Router, shards: r.Shards, reports: r.Reports, replica: replica}
 			unfinished[i] = r.isDue(j) && r.runSlice(ctx, j)
 		})
-		for _, u := range unfinished {
-			more = more || u
-		}
+		more = more || slices.Contains(unfinished, true)
 		if cursor = next; next == nil {
 			break
 		}
