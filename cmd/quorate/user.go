@@ -36,6 +36,14 @@ type userFlags struct {
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
+// checkUserID returns a usage error for an argument that is not a valid user id.
+func checkUserID(id string) error {
+	if err := wire.ValidID(id); err != nil {
+		return misused("the user's id %v", err)
+	}
+	return nil
+}
+
 type userBanCmd struct {
 	userFlags
 	Reason string `help:"The reason, which the user sees."`
@@ -142,8 +150,8 @@ func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
 
 // requestBan sets q's path to the URL path of the user's ban, and sends q.
 func (f *userFlags) requestBan(ctx context.Context, e *env, q nodeRequest) (u node.UserInfo, _ error) {
-	if err := wire.ValidID(f.User); err != nil {
-		return u, misused("the user's id %v", err)
+	if err := checkUserID(f.User); err != nil {
+		return u, err
 	}
 	q.path = "/v1/users/" + pathSegment(f.User) + "/ban"
 	err := f.adminRequest(ctx, e, q, &u)
@@ -183,8 +191,8 @@ func (userResetCmd) Help() string {
 
 // Run resets the user's profile.
 func (c *userResetCmd) Run(ctx context.Context, e *env) error {
-	if err := wire.ValidID(c.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(c.User); err != nil {
+		return err
 	}
 	if !c.Name && !c.Avatar && !c.Status {
 		return misused("nothing to reset: give --name, --avatar or --status")
@@ -218,8 +226,8 @@ func (userKickCmd) Help() string {
 
 // Run ends the user's sessions.
 func (c *userKickCmd) Run(ctx context.Context, e *env) error {
-	if err := wire.ValidID(c.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(c.User); err != nil {
+		return err
 	}
 	q := nodeRequest{
 		method: http.MethodPost, path: "/1.2/rtm/clients/" + pathSegment(c.User) + "/kick", body: map[string]string{"reason": c.Reason},

@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-
-	"github.com/quorate/quorate/wire"
 )
 
 type userDevicesCmd struct{ userFlags }
@@ -59,8 +57,8 @@ func (userSignOutCmd) Help() string {
 
 // Run signs the device out.
 func (c *userSignOutCmd) Run(ctx context.Context, e *env) error {
-	if err := wire.ValidID(c.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(c.User); err != nil {
+		return err
 	}
 	var list struct{ Devices []deviceJSON }
 	if err := c.call(ctx, e, apiOperation{name: "list_devices"}, map[string]any{"user": c.User}, &list); err != nil {

@@ -37,8 +37,8 @@ type exportSummary struct {
 
 // Run exports the user's data.
 func (c *userExportCmd) Run(ctx context.Context, e *env) error {
-	if err := wire.ValidID(c.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(c.User); err != nil {
+		return err
 	}
 	if _, err := os.Lstat(c.Out); err == nil {
 		return misused("%s exists: remove it, or choose another --out", c.Out)

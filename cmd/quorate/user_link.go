@@ -30,8 +30,8 @@ Example: quorate user link tom`
 // Run prints a link that opens the chat page as the user. The access token is in the URL's fragment, which browsers do
 // not send to the server.
 func (c *userLinkCmd) Run(e *env) error {
-	if err := wire.ValidID(c.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(c.User); err != nil {
+		return err
 	}
 	if c.TTL < time.Second || c.TTL > 24*time.Hour {
 		return misused("--ttl must be between 1s and 24h")

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-
-	"github.com/quorate/quorate/wire"
 )
 
 // personJSON is the server API's description of a user. It has only the fields that the commands in this file print.
@@ -40,8 +38,8 @@ func enumLabel(value string) string {
 // printAllPages fetches all pages of a list from the server API. With --json, it prints each item as the API returned
 // it. Otherwise it calls list.show for each item.
 func printAllPages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, list pagedList[T]) error {
-	if err := wire.ValidID(f.User); err != nil {
-		return misused("the user's id %v", err)
+	if err := checkUserID(f.User); err != nil {
+		return err
 	}
 	for {
 		var page map[string]json.RawMessage
