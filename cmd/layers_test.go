@@ -66,6 +66,7 @@ var layers = map[string]int{
 	"internal/filecheck":                      0,
 	"internal/fileowner":                      0,
 	"internal/fileurl":                        0,
+	"internal/importer/format":                3,
 	"internal/keyedsem":                       0,
 	"internal/listpage":                       3,
 	"internal/loss":                           1,

@@ -1,0 +1,87 @@
+package format
+
+import "encoding/json"
+
+// Version is the newest version of the format.
+const Version = 1
+
+// MaxLine is the size limit of a line, in bytes.
+const MaxLine = 1 << 20
+
+// Record is one line. It is a pointer to one of the structs in [Types].
+type Record interface {
+	// Root returns the user or the conversation that the record belongs to. Both are empty for a [Header] or an [End].
+	Root() Root
+	// IsDeleted reports whether the record says that its subject no longer exists.
+	IsDeleted() bool
+}
+
+// Type describes one kind of record.
+type Type struct {
+	Name string // the value of the key "type"
+	New  func() Record
+}
+
+// Types lists every kind of record. Records of one user or conversation are imported in this order.
+//
+//nolint:gochecknoglobals // a table
+var Types = []Type{
+	{"header", newRecord[Header]},
+	{"user", newRecord[User]},
+	{"device", newRecord[Device]},
+	{"friend", newRecord[Friend]},
+	{"block", newRecord[Block]},
+	{"conversation", newRecord[Conversation]},
+	{"ban", newRecord[Ban]},
+	{"member", newRecord[Member]},
+	{"message", newRecord[Message]},
+	{"reaction", newRecord[Reaction]},
+	{"vote", newRecord[Vote]},
+	{"read", newRecord[Read]},
+	{"chat", newRecord[Chat]},
+	{"end", newRecord[End]},
+}
+
+func newRecord[T any, P interface {
+	*T
+	Record
+}]() Record {
+	return P(new(T))
+}
+
+// Properties are the app's own data, with JSON values.
+type Properties map[string]json.RawMessage
+
+// Deletion is part of every record that can be deleted.
+type Deletion struct {
+	// The subject was deleted in the source. Only the fields that identify it are needed.
+	Deleted bool `json:"deleted,omitempty"`
+}
+
+// IsDeleted implements [Record].
+func (d *Deletion) IsDeleted() bool { return d.Deleted }
+
+// Header describes a file. It is optional, and comes first.
+type Header struct {
+	Version int    `json:"version" history:"required"` // The version of the format: 1.
+	Source  string `json:"source,omitempty"`           // Where the data comes from, for reports.
+	Time    Time   `json:"time,omitempty"`             // When the data was read from the source.
+	Counted bool   `json:"counted,omitempty"`          // The file closes with an `end` record, and is refused without it.
+}
+
+// End closes a file, so that a truncated copy is recognised.
+type End struct {
+	Records int64 `json:"records"` // The number of records between the header and this line.
+}
+
+// Root implements [Record].
+func (*Header) Root() Root { return Root{} }
+
+// IsDeleted implements [Record].
+func (*Header) IsDeleted() bool { return false }
+
+// Root implements [Record].
+func (*End) Root() Root { return Root{} }
+
+// IsDeleted implements [Record].
+func (*End) IsDeleted() bool { return false }
