@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
@@ -80,7 +81,7 @@ var (
 	_ frontend.AppURLs                    = frontendHost{}
 	_ frontend.BackgroundSubmitter        = frontendHost{}
 	_ frontend.SlotRouter                 = frontendHost{}
-	_ query.Divider                       = frontendHost{}
+	_ scatter.Divider                     = frontendHost{}
 
 	_ leanrest.Host                           = restHost{}
 	_ frontend.LimitHost                      = restHost{}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -35,11 +35,11 @@ func (s *stage) requireInvitations() {
 func TestImportedConversationsFollowTheJoinSetting(t *testing.T) {
 	play(t, func(s *stage) {
 		rows := []string{importedRow("early", ""), importedRow("late", ""), importedRow("two", `,"unique":true`), importedRow("temp", `,"tempConv":true`)}
-		s.bringIn(s.nodes[0], intake.Conversations, rows[0], importedRow("room", `,"tr":true`), importedRow("news", `,"sys":true`))
+		s.bringIn(s.nodes[0], loader.Conversations, rows[0], importedRow("room", `,"tr":true`), importedRow("news", `,"sys":true`))
 		s.says("true", doctorSays(s, "read 1 of the imported"))
 		s.requireInvitations()
 		s.says("false", doctorSays(s, "imported"))
-		s.bringIn(s.nodes[0], intake.Conversations, rows...)
+		s.bringIn(s.nodes[0], loader.Conversations, rows...)
 		lean, eve := s.session("eve", s.nodes[1]), s.dial("eve", s.addEdge(), nil)
 		defer s.shut(eve)
 		leanJoins := func(id string) bool {
@@ -59,12 +59,12 @@ func TestImportedConversationsFollowTheJoinSetting(t *testing.T) {
 		}
 		expectClosed()
 		s.says("true true not_member", leanJoins("room"), leanJoins("news"), s.inChat("eve", "request_join", "temp", ""))
-		s.says("4", s.bringIn(s.nodes[0], intake.Conversations, rows...).There)
+		s.says("4", s.bringIn(s.nodes[0], loader.Conversations, rows...).There)
 
 		id := time.Now().UnixMilli()
-		s.importChats(intake.OpRetract, id, `"early","two"`) // a local edit would be a conflict
+		s.importChats(loader.OpRetract, id, `"early","two"`) // a local edit would be a conflict
 		s.says("gone not_found", s.inChat("eve", "request_join", "two", ""), s.inChat("eve", "request_join", "none", ""))
-		s.importChats(intake.OpUndo, id, "")
+		s.importChats(loader.OpUndo, id, "")
 		expectClosed()
 
 		s.all(s.user("dan").People().Block(s.ctx, "ann"))
@@ -81,7 +81,7 @@ func TestImportedConversationsFollowTheJoinSetting(t *testing.T) {
 func TestScreeningJoinsKeepsTheOrderOfCommands(t *testing.T) {
 	play(t, func(s *stage) {
 		s.requireInvitations()
-		s.bringIn(s.nodes[0], intake.Conversations, importedRow("old", ""))
+		s.bringIn(s.nodes[0], loader.Conversations, importedRow("old", ""))
 		raw, bob := s.rawSession("bob", 0), []string{"bob"}
 		for i, req := range []*pb.Request{
 			{Op: &pb.Request_CreateConversation{CreateConversation: &pb.CreateConversation{Id: "new"}}},
@@ -106,7 +106,7 @@ func TestReportOnImportedConversations(t *testing.T) {
 		for i := range 20 {
 			rows = append(rows, importedRow(fmt.Sprint("c", i), ""))
 		}
-		s.bringIn(s.nodes[0], intake.Conversations, append(rows, importedRow("big", `,"m":`+string(sure(json.Marshal(crowd)))))...)
+		s.bringIn(s.nodes[0], loader.Conversations, append(rows, importedRow("big", `,"m":`+string(sure(json.Marshal(crowd)))))...)
 		s.says("ok ok ok ok", s.inChat("", "remove_members", "big", `,"users":["m1","m2"]`), s.inChat("eve", "request_join", "big", ""),
 			s.inChat("eve", "add_members", "big", `,"users":["zed"]`), s.inChat("", "set_policy", "c1", `,"policy":{"slow_seconds":1}`))
 		s.says("ok", s.outcomeFor("ann", "create_conversation", `{"id":"native"}`))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
@@ -29,7 +30,7 @@ import (
 // staleDivider groups ids by the slot map from before a split, and by the current one only when it
 // gets the same ids again. So the split falls between the grouping and the execution of every step.
 type staleDivider struct {
-	before, now query.Divider
+	before, now scatter.Divider
 
 	mu       sync.Mutex
 	pending  map[string]bool

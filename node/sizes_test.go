@@ -11,10 +11,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/intake"
 )
 
 // These tests need a node: only there does a request pay for its commands and queries.
@@ -159,7 +159,7 @@ func TestLargestObjects(t *testing.T) {
 	})
 }
 
-func (c *testCluster) importRow(id, text string, dryRun bool) (a intake.Answer) {
+func (c *testCluster) importRow(id, text string, dryRun bool) (a loader.Answer) {
 	c.t.Helper()
 	body := fmt.Sprintf(`{"part":"objects","class":"Tea","compare":%t,"items":[{"objectId":%q,"createdAt":"1999-01-01T00:00:00.000Z","text":"%s"}]}`, dryRun, id, text)
 	if rw := c.web(c.nodes[0], http.MethodPost, "/v1/app/import", body, testMaster); rw.Code != http.StatusOK || json.Unmarshal(rw.Body.Bytes(), &a) != nil {

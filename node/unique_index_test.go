@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -59,7 +59,7 @@ func (s *indexScene) master(call, body, want string) string {
 	return s.expect(testMaster+",master", call, body, want)
 }
 
-func (s *indexScene) batch(b *intake.Batch) (a intake.Answer) {
+func (s *indexScene) batch(b *loader.Batch) (a loader.Answer) {
 	s.t.Helper()
 	rw := s.web(s.nextNode(), http.MethodPost, "/v1/app/import", string(sure(b.Encode())), testMaster)
 	if json.Unmarshal(rw.Body.Bytes(), &a) != nil || rw.Code != http.StatusOK || len(a.Remarks)+len(a.Again) > 0 {
@@ -72,17 +72,17 @@ func (s *indexScene) batch(b *intake.Batch) (a intake.Answer) {
 func (s *indexScene) importOrder(day int, id, columns string) {
 	s.t.Helper()
 	row := fmt.Appendf(nil, `{"objectId":%q,"createdAt":"1999-01-01T00:00:00.000Z","updatedAt":"1999-01-%02dT00:00:00.000Z",%s}`, id, day, columns)
-	s.batch(&intake.Batch{Part: intake.Objects, Class: "Order", Items: []json.RawMessage{row}})
+	s.batch(&loader.Batch{Part: loader.Objects, Class: "Order", Items: []json.RawMessage{row}})
 }
 
 // wantDuplicates finishes the backfill of the orders, and checks what is listed.
 func (s *indexScene) wantDuplicates(want ...string) {
 	s.t.Helper()
 	for pending := true; pending; {
-		pending = s.batch(&intake.Batch{Part: intake.Indexes, Class: "Order"}).Indexes.Pending
+		pending = s.batch(&loader.Batch{Part: loader.Indexes, Class: "Order"}).Indexes.Pending
 	}
 	var got []string
-	for _, d := range s.batch(&intake.Batch{Part: intake.Indexes, Class: "Order", Op: intake.OpList}).Indexes.Duplicates {
+	for _, d := range s.batch(&loader.Batch{Part: loader.Indexes, Class: "Order", Op: loader.OpList}).Indexes.Duplicates {
 		got = append(got, fmt.Sprintf("%s %s %s", d.Columns, d.Values, d.IDs))
 	}
 	if slices.Sort(got); !slices.Equal(got, want) {
@@ -194,14 +194,14 @@ func TestUniqueIndexImport(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		s := &indexScene{testCluster: c}
 		const create = "POST classes/Order?fetchWhenSave=true"
-		schema := &intake.Batch{Part: intake.Schemas, Items: []json.RawMessage{
+		schema := &loader.Batch{Part: loader.Schemas, Items: []json.RawMessage{
 			[]byte(`{"class":"Order","schema":{"n":{"auto_increment":true}},"unique":[{"columns":["pay"],"sparse":true}]}`),
 		}}
 		s.importOrder(1, "a", `"pay":1,"n":41`)
 		s.importOrder(1, "b", `"pay":2`)
 		s.importOrder(1, "c", `"pay":2`)
 		s.batch(schema)
-		s.batch(&intake.Batch{Part: intake.Indexes})
+		s.batch(&loader.Batch{Part: loader.Indexes})
 		local := s.expect(testKey, create, `{}`, `"n":42`) // before the backfill
 		s.wantDuplicates("[pay] [2] [b c]")
 		s.master("GET classes/Order/a", "", `"updatedAt":"1999-01-01`)
@@ -239,7 +239,7 @@ func TestUniqueIndexImport(t *testing.T) {
 				claim.Instead = result.ClaimNumber()
 			}
 		}
-		s.batch(&intake.Batch{Part: intake.Indexes, Class: "Order", Op: intake.OpRescan})
+		s.batch(&loader.Batch{Part: loader.Indexes, Class: "Order", Op: loader.OpRescan})
 		s.wantDuplicates()
 		s.master(create, `{"pay":3}`, wantDuplicate)
 	})

@@ -19,12 +19,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/cmd/leancloud/source"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/wire"
 )
@@ -92,7 +92,7 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 		defer func() { err = errors.Join(err, left.w.Flush(), f.Close()) }()
 	}
 	e.say("target: app %s at %s", p.App, strings.Join(p.Servers, ", "))
-	var report *bring.Report
+	var report *importer.Report
 	if c.AsOf != "" {
 		report, err = importAsOf(ctx, o, c.AsOf)
 	} else {
@@ -116,10 +116,10 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 	return c.outcome(e, report)
 }
 
-func (c *appImportCmd) outcome(e *env, report *bring.Report) error {
+func (c *appImportCmd) outcome(e *env, report *importer.Report) error {
 	switch n := report.Unread(); {
 	case c.AsOf != "" && report.Outdated && !c.RestoreDeleted:
-		if !c.ConfirmRules || report.Mode != bring.Take || !report.Complete() {
+		if !c.ConfirmRules || report.Mode != importer.Take || !report.Complete() {
 			return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: if it has done damage, run "quorate app import-undo", or add --restore-deleted for the missing rows`)
 		}
 		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")
@@ -138,7 +138,7 @@ func (c *appImportCmd) outcome(e *env, report *bring.Report) error {
 }
 
 // whyIncomplete names what waits for the user's decision, if anything does.
-func (c *appImportCmd) whyIncomplete(report *bring.Report) error {
+func (c *appImportCmd) whyIncomplete(report *importer.Report) error {
 	switch {
 	case report.Unconfirmed() > 0 && c.AsOf == "" && slices.ContainsFunc(c.Paths, isEmptied):
 		return errors.New("the source looks emptied or anonymised, so its overwrites and deletions need confirmation: to keep the data here, confirm nothing, and use --add-only from now on")
@@ -162,8 +162,8 @@ func importCacheDir() string {
 	return filepath.Join(dir, "quorate", "import")
 }
 
-func (c *appImportCmd) options() (bring.Options, error) {
-	o := bring.Options{Paths: c.Paths, Parallel: c.Parallel, Patience: c.Patience, Again: c.Again, ConfirmDeletions: c.ConfirmDeletions, Restore: c.RestoreDeleted}
+func (c *appImportCmd) options() (importer.Options, error) {
+	o := importer.Options{Paths: c.Paths, Parallel: c.Parallel, Patience: c.Patience, Again: c.Again, ConfirmDeletions: c.ConfirmDeletions, Restore: c.RestoreDeleted}
 	o.ConfirmRules, o.AddOnly, o.Memory = c.ConfirmRules, c.AddOnly, importCacheDir()
 	for _, path := range c.Paths {
 		if _, err := os.Stat(path); err != nil {
@@ -178,7 +178,7 @@ func (c *appImportCmd) options() (bring.Options, error) {
 }
 
 // mode also checks the flags.
-func (c *appImportCmd) mode() (bring.Mode, error) {
+func (c *appImportCmd) mode() (importer.Mode, error) {
 	switch {
 	case c.Parallel < 1 || c.Parallel > 64:
 		return "", misused("--parallel is %d, expected 1 to 64", c.Parallel)
@@ -191,11 +191,11 @@ func (c *appImportCmd) mode() (bring.Mode, error) {
 	case c.AddOnly && (c.ConfirmRules || c.ConfirmDeletions > 0):
 		return "", misused("--add-only deletes and overwrites nothing, so it takes no confirmation")
 	case c.DryRun:
-		return bring.DryRun, nil
+		return importer.DryRun, nil
 	case c.Verify:
-		return bring.Verify, nil
+		return importer.Verify, nil
 	default:
-		return bring.Take, nil
+		return importer.Take, nil
 	}
 }
 
@@ -227,7 +227,7 @@ type leftLines struct {
 	w  *bufio.Writer
 }
 
-func (l *leftLines) add(r bring.Remark) {
+func (l *leftLines) add(r importer.Remark) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	_ = json.NewEncoder(l.w).Encode(r) // Flush says what went wrong
@@ -239,23 +239,23 @@ const batchTimeout = 30 * time.Second
 
 // bringIn returns what hands a batch to the first node that takes it. Each batch begins with
 // another node, since reading it is a good part of the work.
-func (p profile) bringIn() func(ctx context.Context, b *intake.Batch) (*intake.Answer, error) {
+func (p profile) bringIn() func(ctx context.Context, b *loader.Batch) (*loader.Answer, error) {
 	servers := p.Servers
 	var turn atomic.Uint32
-	return func(ctx context.Context, b *intake.Batch) (*intake.Answer, error) {
+	return func(ctx context.Context, b *loader.Batch) (*loader.Answer, error) {
 		ctx, cancel := context.WithTimeout(ctx, batchTimeout*time.Duration(len(servers)))
 		defer cancel()
 		text, err := b.Encode()
 		if err != nil {
-			return nil, bring.Final(err)
+			return nil, importer.Final(err)
 		}
 		p := p
 		first := int(turn.Add(1)) % max(len(servers), 1)
 		p.Servers = slices.Concat(servers[first:], servers[:first])
-		var a intake.Answer
+		var a loader.Answer
 		err = p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/app/import", body: json.RawMessage(text)}, &a)
 		if errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError)) {
-			return nil, bring.Final(err)
+			return nil, importer.Final(err)
 		}
 		return &a, err
 	}
@@ -280,7 +280,7 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 	var turn atomic.Uint32
 	return func(ctx context.Context, id string, size int64, content io.Reader) error {
 		if operatorkey.Is(p.MasterKey) {
-			return bring.Final(misused("an operator key cannot sign uploads: import the files with the app's master key"))
+			return importer.Final(misused("an operator key cannot sign uploads: import the files with the app's master key"))
 		}
 		ctx, cancel := context.WithTimeout(ctx, batchTimeout+time.Duration(size/slowest)*time.Second)
 		defer cancel()
@@ -288,7 +288,7 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 		leave := auth.IssueUpload(auth.Upload{App: wire.AppID(p.App), File: id, Until: clock.System().Add(uploadLife)}, auth.Keys{MasterKey: p.MasterKey})
 		r, err := http.NewRequestWithContext(ctx, http.MethodPut, base+"/files/"+url.PathEscape(p.App)+"/"+url.PathEscape(id)+"?leave="+url.QueryEscape(leave), content)
 		if err != nil {
-			return bring.Final(err)
+			return importer.Final(err)
 		}
 		r.ContentLength = size
 		answer, err := hc.Do(r)
@@ -306,7 +306,7 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 		case answer.StatusCode >= http.StatusInternalServerError, answer.StatusCode == http.StatusTooManyRequests:
 			return fmt.Errorf("%s: %s %s", base, answer.Status, said.Error)
 		default:
-			return bring.Final(errors.New(cmp.Or(said.Error, answer.Status)))
+			return importer.Final(errors.New(cmp.Or(said.Error, answer.Status)))
 		}
 	}, nil
 }

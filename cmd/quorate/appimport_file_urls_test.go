@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/importer/loader"
 )
 
 func TestImportWarnsOfFileHosts(t *testing.T) {
@@ -18,23 +18,23 @@ func TestImportWarnsOfFileHosts(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
-		mode    bring.Mode
+		mode    importer.Mode
 		refusal error
 		want    string
 		times   int // in the report and two rounds of follow
 	}{
-		{bring.Take, nil, "shuts down: stored.example\n", 2},
-		{bring.DryRun, nil, "shuts down: row.example, stored.example\n", 2},
-		{bring.DryRun, nil, "3 imported files would get", 1},
-		{bring.DryRun, bring.Final(intake.ErrBatch), "were not checked: upgrade all nodes to 0.6.0 or later\n", 1},
+		{importer.Take, nil, "shuts down: stored.example\n", 2},
+		{importer.DryRun, nil, "shuts down: row.example, stored.example\n", 2},
+		{importer.DryRun, nil, "3 imported files would get", 1},
+		{importer.DryRun, importer.Final(loader.ErrBatch), "were not checked: upgrade all nodes to 0.6.0 or later\n", 1},
 	} {
 		var out strings.Builder
 		e := &env{stdout: &out, stderr: &out}
-		r, err := bring.In(t.Context(), bring.Options{Paths: []string{path}, Mode: c.mode, Say: e.say, Send: func(_ context.Context, b *intake.Batch) (*intake.Answer, error) {
-			if b.Op == intake.OpFileURLs && b.Compare == (c.mode != bring.Take) {
-				return &intake.Answer{Changed: 3, FileHosts: []string{"stored.example"}}, c.refusal
+		r, err := importer.In(t.Context(), importer.Options{Paths: []string{path}, Mode: c.mode, Say: e.say, Send: func(_ context.Context, b *loader.Batch) (*loader.Answer, error) {
+			if b.Op == loader.OpFileURLs && b.Compare == (c.mode != importer.Take) {
+				return &loader.Answer{Changed: 3, FileHosts: []string{"stored.example"}}, c.refusal
 			}
-			return &intake.Answer{Guards: true, Added: len(b.Items), FileHosts: []string{"row.example"}}, nil
+			return &loader.Answer{Guards: true, Added: len(b.Items), FileHosts: []string{"row.example"}}, nil
 		}})
 		if err != nil {
 			t.Fatal(err)

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/cmd/leancloud/source"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/intake"
 )
 
 // TestImportReport: each number stands below its name, of what is not taken, too.
@@ -30,12 +30,12 @@ func TestImportReport(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	send := func(context.Context, *intake.Batch) (*intake.Answer, error) { return &intake.Answer{}, nil }
-	r, err := bring.In(t.Context(), bring.Options{Paths: []string{dir}, Send: send})
+	send := func(context.Context, *loader.Batch) (*loader.Answer, error) { return &loader.Answer{}, nil }
+	r, err := importer.In(t.Context(), importer.Options{Paths: []string{dir}, Send: send})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Parts["messages.jsonl"] = &bring.Part{State: bring.Some, Lines: 15, Added: 1, There: 2, Changed: 3, Gone: 4, Left: 5}
+	r.Parts["messages.jsonl"] = &importer.Part{State: importer.Some, Lines: 15, Added: 1, There: 2, Changed: 3, Gone: 4, Left: 5}
 	var out bytes.Buffer
 	if err := (&env{stdout: &out}).printImport(r, false); err != nil {
 		t.Fatal(err)
@@ -57,12 +57,12 @@ func TestImportReport(t *testing.T) {
 
 // TestImportNamesSkippedFiles: text and JSON name what was not read, and unread data is a failure.
 func TestImportNamesSkippedFiles(t *testing.T) {
-	r := &bring.Report{
-		Skipped:  []bring.Skipped{{File: "a.xlsx", Reason: "why", Data: true}, {File: "README", Reason: "no data"}},
-		Notes:    []bring.Note{{File: "Post (1).json", Text: "read as class Post"}},
-		Unserved: []bring.Unserved{{Feature: "statuses", Class: "_Status", Rows: 1, Effect: "501"}},
-		Unique:   bring.IndexReport{Duplicates: []data.Duplicate{{Class: "Post", Columns: []string{"n"}, Values: []json.RawMessage{[]byte("7")}, IDs: []string{"p", "q"}}}},
-		Indexes: []bring.Index{
+	r := &importer.Report{
+		Skipped:  []importer.Skipped{{File: "a.xlsx", Reason: "why", Data: true}, {File: "README", Reason: "no data"}},
+		Notes:    []importer.Note{{File: "Post (1).json", Text: "read as class Post"}},
+		Unserved: []importer.Unserved{{Feature: "statuses", Class: "_Status", Rows: 1, Effect: "501"}},
+		Unique:   importer.IndexReport{Duplicates: []data.Duplicate{{Class: "Post", Columns: []string{"n"}, Values: []json.RawMessage{[]byte("7")}, IDs: []string{"p", "q"}}}},
+		Indexes: []importer.Index{
 			{Class: "Post", Index: source.Index{Columns: []string{"a", "b"}, Unique: true}, Unenforced: true},
 			{Class: "Post", Index: source.Index{Columns: []string{"c"}}},
 		},
@@ -105,7 +105,7 @@ func TestImportReadingFlags(t *testing.T) {
 // TestImportWarnsOfFilesWithoutContents: the console's export has the rows of files, and not what is in them.
 func TestImportWarnsOfFilesWithoutContents(t *testing.T) {
 	const row = `{"objectId":"f","key":"cat.png"}`
-	send := func(context.Context, *intake.Batch) (*intake.Answer, error) { return &intake.Answer{}, nil }
+	send := func(context.Context, *loader.Batch) (*loader.Answer, error) { return &loader.Answer{}, nil }
 	for name, c := range map[string]struct {
 		files map[string]string
 		warns bool
@@ -120,7 +120,7 @@ func TestImportWarnsOfFilesWithoutContents(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		r, err := bring.In(t.Context(), bring.Options{Paths: []string{dir}, Send: send})
+		r, err := importer.In(t.Context(), importer.Options{Paths: []string{dir}, Send: send})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,19 +8,19 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
 )
 
 // beforeLoss brings a cluster to a directory's state before its loss. It adds the retained rows, and
 // applies the edits and deletions of the last good fetch. In a cluster that has missed those, they would
 // otherwise wait with the loss, and a deleted account could still sign in.
 type beforeLoss struct {
-	reports []*bring.Report // of the updates
-	gaps    []bring.Gap     // of the retained rows
+	reports []*importer.Report // of the updates
+	gaps    []importer.Gap     // of the retained rows
 }
 
-func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss) error {
+func (b *beforeLoss) run(ctx context.Context, o importer.Options, dir string, lost *leancloud.Loss) error {
 	retained, err := importRetained(ctx, o, dir)
 	if err != nil || lost == nil || lost.LastGood.IsZero() || o.Restore {
 		return err
@@ -28,7 +28,7 @@ func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost 
 	if retained != nil {
 		b.noteGaps(ctx, o, dir, lost, retained)
 	}
-	if o.AddOnly || o.Mode != bring.Take {
+	if o.AddOnly || o.Mode != importer.Take {
 		o.Say("To import only the edits and deletions from before the loss, run: %s", lastGoodCommand(lost, dir))
 		return nil
 	}
@@ -43,7 +43,7 @@ func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost 
 	if last.Unconfirmed() > 0 {
 		o.Say("Some changes up to the last good fetch need confirmation. To see only those, run: %s --dry-run", lastGoodCommand(lost, dir))
 	}
-	if slices.ContainsFunc(b.reports[first:], func(r *bring.Report) bool { return r.Deleted.Count > 0 }) {
+	if slices.ContainsFunc(b.reports[first:], func(r *importer.Report) bool { return r.Deleted.Count > 0 }) {
 		_, err = importRetained(ctx, o, dir) // a retained row may need the unique value of a deleted one
 	}
 	return err
@@ -51,9 +51,9 @@ func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost 
 
 // runAsOf is run for the view of an earlier fetch, if that follows an unconfirmed loss. The last good
 // fetch always gets the rows of that loss. Another one is imported as it is, unless the loss will wait.
-func (b *beforeLoss) runAsOf(ctx context.Context, o bring.Options, dir, view string, fetched time.Time) error {
+func (b *beforeLoss) runAsOf(ctx context.Context, o importer.Options, dir, view string, fetched time.Time) error {
 	_, lost, _ := leancloud.History(dir)
-	if lost == nil || lost.LastGood.IsZero() || !fetched.After(lost.Before) || o.Mode == bring.Verify {
+	if lost == nil || lost.LastGood.IsZero() || !fetched.After(lost.Before) || o.Mode == importer.Verify {
 		return nil
 	}
 	if !fetched.Equal(lost.LastGood) {
@@ -61,24 +61,24 @@ func (b *beforeLoss) runAsOf(ctx context.Context, o bring.Options, dir, view str
 			return err
 		}
 	}
-	if _, err := importRetained(ctx, o, dir); err != nil || o.AddOnly || o.Restore || o.Mode != bring.Take {
+	if _, err := importRetained(ctx, o, dir); err != nil || o.AddOnly || o.Restore || o.Mode != importer.Take {
 		return err
 	}
 	return b.update(ctx, o, dir, lost.Before, slices.MinFunc([]time.Time{fetched, lost.LastGood}, time.Time.Compare))
 }
 
 // lossWaits reports whether an import of a view would leave its loss out.
-func lossWaits(ctx context.Context, o bring.Options, view string) (bool, error) {
+func lossWaits(ctx context.Context, o importer.Options, view string) (bool, error) {
 	if o.AddOnly || o.Restore {
 		return !o.Restore, nil
 	}
-	o.Paths, o.Mode, o.Left, o.Upload, o.Say = withOtherSources(view, o.Paths), bring.DryRun, nil, nil, func(string, ...any) {}
-	report, err := bring.In(ctx, o)
+	o.Paths, o.Mode, o.Left, o.Upload, o.Say = withOtherSources(view, o.Paths), importer.DryRun, nil, nil, func(string, ...any) {}
+	report, err := importer.In(ctx, o)
 	return err == nil && report.Unconfirmed() > 0, err
 }
 
 // noteGaps finds what the retained rows lack. The report of an emptied source cannot show that.
-func (b *beforeLoss) noteGaps(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss, retained *bring.Report) {
+func (b *beforeLoss) noteGaps(ctx context.Context, o importer.Options, dir string, lost *leancloud.Loss, retained *importer.Report) {
 	if b.gaps = append(b.gaps, retained.Gaps...); !lost.Emptied {
 		return
 	}
@@ -97,7 +97,7 @@ func (b *beforeLoss) noteGaps(ctx context.Context, o bring.Options, dir string, 
 
 // update applies the edits and ordinary deletions of some fetches, oldest first. An earlier loss can hold
 // up those of a later fetch.
-func (b *beforeLoss) update(ctx context.Context, o bring.Options, dir string, fetches ...time.Time) error {
+func (b *beforeLoss) update(ctx context.Context, o importer.Options, dir string, fetches ...time.Time) error {
 	for _, at := range slices.CompactFunc(fetches, time.Time.Equal) {
 		report, err := updateAsOf(ctx, o, dir, at)
 		if report != nil {
@@ -110,11 +110,11 @@ func (b *beforeLoss) update(ctx context.Context, o bring.Options, dir string, fe
 	return nil
 }
 
-func updateAsOf(ctx context.Context, o bring.Options, dir string, at time.Time) (*bring.Report, error) {
+func updateAsOf(ctx context.Context, o importer.Options, dir string, at time.Time) (*importer.Report, error) {
 	o.Paths = withOtherSources(dir, o.Paths)
 	o.UpdateOnly, o.ConfirmDeletions, o.Upload = true, 0, nil
 	if left := o.Left; left != nil {
-		o.Left = func(r bring.Remark) {
+		o.Left = func(r importer.Remark) {
 			if r.Line == 0 || r.Conflict != nil { // a deletion has no line; other runs report on the lines
 				left(r)
 			}
@@ -127,12 +127,12 @@ func updateAsOf(ctx context.Context, o bring.Options, dir string, at time.Time) 
 }
 
 // addTo adds the gaps, deletions and conflicts to the report of the latest fetch, which may be nil.
-func (b *beforeLoss) addTo(report *bring.Report) {
+func (b *beforeLoss) addTo(report *importer.Report) {
 	if report == nil {
 		return
 	}
 	for _, gap := range b.gaps {
-		if !slices.ContainsFunc(report.Gaps, func(g bring.Gap) bool { return g.What == gap.What && slices.Equal(g.Names, gap.Names) }) {
+		if !slices.ContainsFunc(report.Gaps, func(g importer.Gap) bool { return g.What == gap.What && slices.Equal(g.Names, gap.Names) }) {
 			report.Gaps = append(report.Gaps, gap)
 		}
 	}

@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/plural"
 )
 
 // How many rows of a list, and how many conflicts, the text report names.
 const maxPrintedRows, maxPrintedConflicts = 20, 100
 
-func listLines(label string, l bring.List) (lines []string) {
+func listLines(label string, l importer.List) (lines []string) {
 	for _, row := range l.First[:min(len(l.First), maxPrintedRows)] {
 		lines = append(lines, label+": "+row)
 	}
@@ -24,18 +24,18 @@ func listLines(label string, l bring.List) (lines []string) {
 }
 
 // importChanges names what one side has and the other has not.
-func importChanges(r *bring.Report, names []string) (lines []string) {
-	list := func(label string, l bring.List) { lines = append(lines, listLines(label, l)...) }
-	list(map[bring.Mode]string{bring.Take: "deleted", bring.DryRun: "would delete", bring.Verify: "deleted in the source, but still here"}[r.Mode], r.Deleted)
-	list(map[bring.Mode]string{bring.DryRun: "would change", bring.Verify: "changed in the source, but not here"}[r.Mode], r.Changes)
-	if r.Mode == bring.Verify {
+func importChanges(r *importer.Report, names []string) (lines []string) {
+	list := func(label string, l importer.List) { lines = append(lines, listLines(label, l)...) }
+	list(map[importer.Mode]string{importer.Take: "deleted", importer.DryRun: "would delete", importer.Verify: "deleted in the source, but still here"}[r.Mode], r.Deleted)
+	list(map[importer.Mode]string{importer.DryRun: "would change", importer.Verify: "changed in the source, but not here"}[r.Mode], r.Changes)
+	if r.Mode == importer.Verify {
 		list("changed here", r.Edits)
 	}
 	list("not overwritten", r.Kept)
 	list("withheld by the source, and no longer updated", r.Withheld)
 	list("would lock clients out, and needs --confirm-rules", r.Lockouts)
 	list("would widen access, and waits", r.Widenings)
-	if r.Mode == bring.Take && r.Deleted.Count > 0 {
+	if r.Mode == importer.Take && r.Deleted.Count > 0 {
 		lines = append(lines, `to take these deletions back, see "quorate app import-undo --help"`)
 	}
 	if r.NotDeleted > 0 {
@@ -46,7 +46,7 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 	}
 	for _, name := range names {
 		p := r.Parts[name]
-		if p.OnlyHere > 0 && r.Mode == bring.Verify {
+		if p.OnlyHere > 0 && r.Mode == importer.Verify {
 			lines = append(lines, fmt.Sprintf("%s: the cluster also has %s created here", name, plural.Of(p.OnlyHere, "row that was", "rows that were")))
 		}
 		if p.Unconfirmed > 0 {
@@ -56,7 +56,7 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 	return lines
 }
 
-func importConflicts(r *bring.Report) (lines []string) {
+func importConflicts(r *importer.Report) (lines []string) {
 	for _, c := range r.Conflicts[:min(len(r.Conflicts), maxPrintedConflicts)] {
 		lines = append(lines, conflictLine(c))
 	}
@@ -66,7 +66,7 @@ func importConflicts(r *bring.Report) (lines []string) {
 	return lines
 }
 
-func conflictLine(c intake.Conflict) string {
+func conflictLine(c loader.Conflict) string {
 	label := "conflict"
 	if c.Undecided {
 		label = "undecided"

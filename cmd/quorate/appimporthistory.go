@@ -14,9 +14,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/plural"
 )
 
 func isFetched(path string) bool {
@@ -61,7 +61,7 @@ func newViewDir(dir string) (into string, remove func() error, err error) {
 
 // importViews imports with each fetched directory replaced by a view, which build writes into a temporary
 // directory. The report is nil if build has made none.
-func importViews(ctx context.Context, o bring.Options, build func(dir, into string) (bool, error)) (_ *bring.Report, err error) {
+func importViews(ctx context.Context, o importer.Options, build func(dir, into string) (bool, error)) (_ *importer.Report, err error) {
 	named := o.Paths
 	o.Paths = slices.Clone(named)
 	for i, dir := range named {
@@ -85,7 +85,7 @@ func importViews(ctx context.Context, o bring.Options, build func(dir, into stri
 	if slices.Equal(o.Paths, named) {
 		return nil, nil
 	}
-	report, err := bring.In(ctx, o)
+	report, err := importer.In(ctx, o)
 	if report != nil {
 		report.Paths = named
 	}
@@ -101,7 +101,7 @@ func parseAsOf(text string) (time.Time, bool) {
 }
 
 // importAsOf imports the fetched directories as they were at a time.
-func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Report, error) {
+func importAsOf(ctx context.Context, o importer.Options, text string) (*importer.Report, error) {
 	at, ok := parseAsOf(text)
 	if !ok {
 		return nil, misused(`--as-of is %q, expected a time such as "2027-01-11 09:00:00" or 2027-01-11T01:00:00Z, or an age such as 2h`, text)
@@ -134,7 +134,7 @@ func viewAsOf(dir string, at time.Time, into string) (fetched time.Time, m *lean
 	return fetched, m, cmp.Or(err, json.Unmarshal(text, m))
 }
 
-func warnOfLoss(o bring.Options, m *leancloud.Manifest) {
+func warnOfLoss(o importer.Options, m *leancloud.Manifest) {
 	if m.Loss != nil {
 		o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
 	}
@@ -144,7 +144,7 @@ func warnOfLoss(o bring.Options, m *leancloud.Manifest) {
 }
 
 // warnOfPasswords is for a fetch after which no export will come.
-func warnOfPasswords(o bring.Options, m *leancloud.Manifest) {
+func warnOfPasswords(o importer.Options, m *leancloud.Manifest) {
 	if exported := m.Moments["export/data"]; m.WaitingAccounts > 0 && !exported.IsZero() {
 		o.Say("WARNING: %s changed after LeanCloud's last export, so an old password or session may still work, and a new one does not. "+
 			"Have the users with an updatedAt after %s reset their password.", plural.Of(m.WaitingAccounts, "account", "accounts"), exported.UTC().Format(leancloud.TimeLayout))
@@ -153,7 +153,7 @@ func warnOfPasswords(o bring.Options, m *leancloud.Manifest) {
 
 // importRetained adds the rows that a fetched directory had before an unconfirmed loss. Without it a
 // new cluster, which has nothing to lose, would take an emptied source as it is. The report is nil unless it adds rows.
-func importRetained(ctx context.Context, o bring.Options, dir string) (*bring.Report, error) {
+func importRetained(ctx context.Context, o importer.Options, dir string) (*importer.Report, error) {
 	if !leancloud.MayRetain(dir) {
 		return nil, nil
 	}
@@ -185,7 +185,7 @@ func importRetained(ctx context.Context, o bring.Options, dir string) (*bring.Re
 	if added == 0 {
 		return nil, nil
 	}
-	verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
+	verb := map[bool]string{true: "add", false: "would add"}[o.Mode == importer.Take]
 	o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
 	earlier := slices.DeleteFunc(fetches, func(f leancloud.Fetched) bool { return lost == nil || f.Time.After(lost.Before) })
 	if dropped := droppedBy(earlier); dropped != "" {
@@ -202,12 +202,12 @@ func withOtherSources(dir string, paths []string) []string {
 
 // importLatest imports the sources as they are. A confirmation covers the fetched directories too,
 // unless their app is emptied: one mistake must not make the only backup import as empty.
-func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
+func importLatest(ctx context.Context, o importer.Options) (*importer.Report, error) {
 	dirs := slices.DeleteFunc(slices.Clone(o.Paths), func(path string) bool { return !isFetched(path) })
 	var failure error
 	var earlier beforeLoss
 	seen := map[string]*leancloud.Loss{} // before the import, during which follow may find more
-	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
+	for i := 0; i < len(dirs) && o.Mode != importer.Verify; i++ {
 		fetches, lost, _ := leancloud.History(dirs[i]) // without it, no loss is confirmed
 		seen[dirs[i]], failure = lost, errors.Join(failure, earlier.run(ctx, o, dirs[i], lost))
 		if advice := ownLossAdvice(fetches, lost, dirs[i]); advice != "" {
@@ -215,9 +215,9 @@ func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 		}
 	}
 	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
-	report, err := bring.In(ctx, o)
+	report, err := importer.In(ctx, o)
 	earlier.addTo(report)
-	if err = cmp.Or(err, failure); err != nil || o.Mode != bring.Take || o.ConfirmDeletions == 0 || o.Restore || report.Unconfirmed() > 0 {
+	if err = cmp.Or(err, failure); err != nil || o.Mode != importer.Take || o.ConfirmDeletions == 0 || o.Restore || report.Unconfirmed() > 0 {
 		return report, err
 	}
 	for _, dir := range dirs {

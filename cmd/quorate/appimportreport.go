@@ -8,27 +8,27 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/plural"
 )
 
-func (e *env) printImport(r *bring.Report, asJSON bool) error {
+func (e *env) printImport(r *importer.Report, asJSON bool) error {
 	if asJSON {
 		return e.printJSON(r)
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, map[bring.Mode]string{
-		bring.Take:   "FILE\tSTATE\tLINES\tNEW\tEXISTING\tCHANGED\tGONE\tREJECTED",
-		bring.DryRun: "FILE\tWOULD BE\tLINES\tNEW\tEXISTING\tCHANGED\tGONE\tREJECTED",
-		bring.Verify: "FILE\tSTATE\tLINES\tMISSING\tEQUAL\tDIFFERENT\tGONE\tREJECTED",
+	fmt.Fprintln(w, map[importer.Mode]string{
+		importer.Take:   "FILE\tSTATE\tLINES\tNEW\tEXISTING\tCHANGED\tGONE\tREJECTED",
+		importer.DryRun: "FILE\tWOULD BE\tLINES\tNEW\tEXISTING\tCHANGED\tGONE\tREJECTED",
+		importer.Verify: "FILE\tSTATE\tLINES\tMISSING\tEQUAL\tDIFFERENT\tGONE\tREJECTED",
 	}[r.Mode])
 	names := slices.Sorted(maps.Keys(r.Parts))
 	for _, name := range names {
 		p := r.Parts[name]
 		switch p.State {
-		case bring.NotYet, bring.Beside, bring.Read:
+		case importer.NotYet, importer.Beside, importer.Read:
 			lines := ""
-			if p.Lines > 0 || p.State == bring.Read { // files have none
+			if p.Lines > 0 || p.State == importer.Read { // files have none
 				lines = strconv.FormatInt(p.Lines, 10)
 			}
 			fmt.Fprintf(w, "%s\t%s\t%s\t\t\t\t\t\n", oneLine(name), p.State, lines)
@@ -51,7 +51,7 @@ func (e *env) printImport(r *bring.Report, asJSON bool) error {
 	return nil
 }
 
-func importReasons(r *bring.Report, names []string) (lines []string) {
+func importReasons(r *importer.Report, names []string) (lines []string) {
 	for _, note := range r.Notes {
 		lines = append(lines, note.File+": "+note.Text)
 	}
@@ -71,7 +71,7 @@ func importReasons(r *bring.Report, names []string) (lines []string) {
 }
 
 // importIndexes names the indexes of each class on one line, and then warns of lost constraints.
-func importIndexes(r *bring.Report) (lines []string) {
+func importIndexes(r *importer.Report) (lines []string) {
 	var warnings []string
 	lineOf := map[string]int{} // by heading
 	for _, index := range r.Indexes {
@@ -89,24 +89,24 @@ func importIndexes(r *bring.Report) (lines []string) {
 			warnings = append(warnings, fmt.Sprintf("warning: the unique index of %s on %s is not enforced here: your app must prevent duplicates", index.Class, columns))
 		}
 	}
-	if r.Mode == bring.DryRun && (len(r.Unique.Classes) > 0 || slices.ContainsFunc(r.Indexes, func(x bring.Index) bool { return x.Unique })) {
+	if r.Mode == importer.DryRun && (len(r.Unique.Classes) > 0 || slices.ContainsFunc(r.Indexes, func(x importer.Index) bool { return x.Unique })) {
 		warnings = append(warnings, "A dry run lists only the duplicates that the cluster has now. The import lists those that it adds.")
 	}
 	return slices.Concat(lines, warnings, duplicateLines(&r.Unique))
 }
 
-func importUnserved(r *bring.Report) (lines []string) {
+func importUnserved(r *importer.Report) (lines []string) {
 	for _, u := range r.Unserved {
 		lines = append(lines, fmt.Sprintf("warning: the app uses %s (%s of %s), which Quorate does not serve: %s", u.Feature, plural.Of(u.Rows, "row", "rows"), u.Class, u.Effect))
 	}
-	if r.Mode == bring.DryRun {
+	if r.Mode == importer.DryRun {
 		lines = append(lines, "Data cannot show every use of live queries, leaderboards, captchas or full-text search, which are not served either: search the app's code for them.")
 	}
 	return lines
 }
 
 // importGaps says what no source has, what follows from that, and what to do.
-func importGaps(r *bring.Report) (lines []string) {
+func importGaps(r *importer.Report) (lines []string) {
 	const named = 20
 	for _, gap := range r.Gaps {
 		names := strings.Join(gap.Names[:min(len(gap.Names), named)], ", ")
@@ -121,13 +121,13 @@ func importGaps(r *bring.Report) (lines []string) {
 			lines = append(lines, "    "+gap.Command)
 		}
 	}
-	if slices.ContainsFunc(r.Gaps, func(gap bring.Gap) bool { return gap.Command != "" }) {
+	if slices.ContainsFunc(r.Gaps, func(gap importer.Gap) bool { return gap.Command != "" }) {
 		lines = append(lines, `These commands need SERVER (a node's HTTP address), QUORATE_APP and QUORATE_MASTER_KEY. See "After the shutdown" in docs/leancloud/migrate.md.`)
 	}
 	return lines
 }
 
-func importFileHosts(r *bring.Report) []string {
+func importFileHosts(r *importer.Report) []string {
 	if len(r.FileHosts) == 0 {
 		return nil
 	}
@@ -140,7 +140,7 @@ func importFileHosts(r *bring.Report) []string {
 }
 
 // importSkipped puts the files that need attention last, where they are seen.
-func importSkipped(r *bring.Report) (lines []string) {
+func importSkipped(r *importer.Report) (lines []string) {
 	var data []string
 	for _, s := range r.Skipped {
 		if s.Data {

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/plural"
 )
 
 type appImportsCmd struct {
@@ -32,11 +32,11 @@ func (c *appImportsCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	all, err := bring.Imports(ctx, bring.Options{Send: p.bringIn(), Say: e.say, Patience: batchTimeout})
+	all, err := importer.Imports(ctx, importer.Options{Send: p.bringIn(), Say: e.say, Patience: batchTimeout})
 	if err != nil {
 		return err
 	}
-	return printList(e, c.JSON, all, "ID\tTIME\tSOURCE\tDELETED\tOVERWRITTEN\tUNDO UNTIL\tUNDONE", func(i intake.Import) []any {
+	return printList(e, c.JSON, all, "ID\tTIME\tSOURCE\tDELETED\tOVERWRITTEN\tUNDO UNTIL\tUNDONE", func(i loader.Import) []any {
 		return []any{i.ID, i.Time.Local().Format(time.DateTime), i.Source, i.Deleted, i.Overwritten, i.Until.Local().Format(time.DateTime), map[bool]string{true: "yes"}[i.Undone]}
 	})
 }
@@ -73,18 +73,18 @@ func (c *appUndoCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	o := bring.Options{Send: p.bringIn(), Say: e.say, Patience: 4 * batchTimeout, Memory: importCacheDir()}
+	o := importer.Options{Send: p.bringIn(), Say: e.say, Patience: 4 * batchTimeout, Memory: importCacheDir()}
 	out := &undoPrinter{e: e, json: c.JSON, verb: "restored"}
 	if c.DryRun {
-		o.Mode, out.verb = bring.DryRun, "to restore"
+		o.Mode, out.verb = importer.DryRun, "to restore"
 	}
 	e.say("target: app %s at %s", p.App, strings.Join(p.Servers, ", "))
 	ids, err := c.choose(ctx, o, since)
 	if err != nil {
 		return err
 	}
-	restored, err := bring.Undo(ctx, o, ids, func(event bring.UndoEvent) {
-		if k := event.Kept; k != nil && c.DryRun && c.Since != "" && k.Resolution == intake.LaterImport { // which a real run has undone by then
+	restored, err := importer.Undo(ctx, o, ids, func(event importer.UndoEvent) {
+		if k := event.Kept; k != nil && c.DryRun && c.Since != "" && k.Resolution == loader.LaterImport { // which a real run has undone by then
 			event.Kept, event.Restored = nil, strings.TrimSpace(k.Class+" "+k.ID+" "+k.Column)
 			out.foreseen++
 		}
@@ -99,8 +99,8 @@ func (c *appUndoCmd) Run(ctx context.Context, e *env) error {
 	return errors.Join(err, out.summary(len(ids), restored))
 }
 
-func (c *appUndoCmd) choose(ctx context.Context, o bring.Options, since time.Time) (ids []int64, _ error) {
-	all, err := bring.Imports(ctx, o)
+func (c *appUndoCmd) choose(ctx context.Context, o importer.Options, since time.Time) (ids []int64, _ error) {
+	all, err := importer.Imports(ctx, o)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (c *appUndoCmd) choose(ctx context.Context, o bring.Options, since time.Tim
 		switch {
 		case slices.Contains(c.IDs, i.ID), c.Since != "" && !i.Time.Before(since):
 			ids = append(ids, i.ID)
-		case c.Since != "" && i.ID == since.Truncate(time.Minute).UnixMilli(): // see [intake.Batch.AssignImport]
+		case c.Since != "" && i.ID == since.Truncate(time.Minute).UnixMilli(): // see [loader.Batch.AssignImport]
 			o.Say("import %d is included with its whole minute from %s: the imports of release 0.4.0 have no exact time", i.ID, i.Time.Local().Format(time.DateTime))
 			ids = append(ids, i.ID)
 		}
@@ -132,7 +132,7 @@ type undoPrinter struct {
 	err         error
 }
 
-func (p *undoPrinter) print(event bring.UndoEvent) {
+func (p *undoPrinter) print(event importer.UndoEvent) {
 	line := p.verb + ": " + event.Restored
 	if c := event.Kept; c == nil {
 		p.named++

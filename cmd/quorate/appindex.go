@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/node/data"
 )
 
@@ -38,7 +38,7 @@ func (c *appIndexCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	report, err := bring.BuildIndexes(ctx, bring.Options{Send: p.bringIn(), Say: e.say, Again: c.Rescan, Patience: 4 * batchTimeout}, c.Classes...)
+	report, err := importer.BuildIndexes(ctx, importer.Options{Send: p.bringIn(), Say: e.say, Again: c.Rescan, Patience: 4 * batchTimeout}, c.Classes...)
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("interrupted: run the command again to index the rest")
@@ -56,7 +56,7 @@ func (c *appIndexCmd) Run(ctx context.Context, e *env) error {
 // value.
 const shownDuplicates, shownDuplicateIDs = 50, 10
 
-func duplicateLines(r *bring.IndexReport) (lines []string) {
+func duplicateLines(r *importer.IndexReport) (lines []string) {
 	for i := range min(len(r.Duplicates), shownDuplicates) {
 		lines = append(lines, duplicateLine(&r.Duplicates[i]))
 	}

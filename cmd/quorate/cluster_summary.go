@@ -9,7 +9,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
+	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/wire"
 )

@@ -14,8 +14,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
 )

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/importer/loader"
 )
 
 type leancloudFollowCmd struct {
@@ -60,7 +60,7 @@ func (c *leancloudFollowCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	e.say("target: app %s at %s", target.App, strings.Join(target.Servers, ", "))
-	if _, err := importDestination(ctx, target); errors.Is(err, bring.ErrFinal) {
+	if _, err := importDestination(ctx, target); errors.Is(err, importer.ErrFinal) {
 		return err
 	}
 	err = leancloud.Follow(ctx, source, leancloud.FollowOptions{
@@ -90,7 +90,7 @@ func (c *leancloudFollowCmd) importCommand() string {
 
 // importDestination identifies a cluster and an app, whatever address leads to them.
 func importDestination(ctx context.Context, p profile) (string, error) {
-	answer, err := p.bringIn()(ctx, &intake.Batch{Part: intake.Conversations, Compare: true})
+	answer, err := p.bringIn()(ctx, &loader.Batch{Part: loader.Conversations, Compare: true})
 	if err != nil {
 		return "", err
 	}
@@ -119,7 +119,7 @@ func (c *leancloudFollowCmd) checkNotTarget(ctx context.Context, masterKey strin
 type follower struct {
 	env           *env
 	json          bool
-	imports       bring.Options
+	imports       importer.Options
 	importCommand string
 
 	caughtUp  bool // the cluster has the previous round, and so all that the directory retains
@@ -142,7 +142,7 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 	if len(r.Manifest.Snapshots) > 0 {
 		run := importLatest
 		if f.caughtUp {
-			run = bring.In
+			run = importer.In
 		}
 		report, err := run(ctx, f.imports)
 		f.caughtUp = err == nil
@@ -162,7 +162,7 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 	return err
 }
 
-func (f *follower) noteImport(s *followStatus, m *leancloud.Manifest, report *bring.Report, err error) {
+func (f *follower) noteImport(s *followStatus, m *leancloud.Manifest, report *importer.Report, err error) {
 	if report != nil {
 		s.count(report)
 		if lines := importFileHosts(report); lines != nil {

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/cmd/internal/plural"
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/plural"
 )
 
 // importedMoments are those of the last fetch whose import ran to its end.
@@ -28,7 +28,7 @@ type followStatus struct {
 	Checked         time.Time          `json:"checked,omitzero"` // later writes are not known
 	WaitingAccounts int64              `json:"waitingAccounts"`
 	Incomplete      []string           `json:"incomplete,omitempty"` // parts of the fetch
-	Unproven        []string           `json:"unproven,omitempty"`   // see [bring.Report.Unproven]
+	Unproven        []string           `json:"unproven,omitempty"`   // see [importer.Report.Unproven]
 
 	Added        int64             `json:"added"`
 	Changed      int64             `json:"changed"`
@@ -36,17 +36,17 @@ type followStatus struct {
 	Rejected     int64             `json:"rejected"` // lines and unread files
 	Unconfirmed  int64             `json:"unconfirmed"`
 	Conflicts    int64             `json:"conflicts"`
-	NewConflicts []intake.Conflict `json:"newConflicts,omitempty"`
+	NewConflicts []loader.Conflict `json:"newConflicts,omitempty"`
 	DeletedRows  []string          `json:"deletedRows,omitempty"` // the first 1,000
 	Duplicates   int               `json:"duplicates,omitempty"`  // in unique indexes
 
 	Kept     int64    `json:"kept,omitempty"`     // rows that stay here as they are, although the source has changed or removed them
-	Lockouts []string `json:"lockouts,omitempty"` // see [bring.Report.Lockouts]
+	Lockouts []string `json:"lockouts,omitempty"` // see [importer.Report.Lockouts]
 	Emptied  bool     `json:"emptied,omitempty"`
 	Reminder string   `json:"reminder,omitempty"`
 
-	Widenings int64 `json:"widenings,omitempty"` // see [bring.Report.Widenings]
-	Withheld  int64 `json:"withheld,omitempty"`  // see [bring.Report.Withheld]
+	Widenings int64 `json:"widenings,omitempty"` // see [importer.Report.Widenings]
+	Withheld  int64 `json:"withheld,omitempty"`  // see [importer.Report.Withheld]
 
 	Requests      int64     `json:"requests"`
 	RequestsToday int64     `json:"requestsToday"`
@@ -68,7 +68,7 @@ func newFollowStatus(r *leancloud.Round) *followStatus {
 	return s
 }
 
-func (s *followStatus) count(r *bring.Report) {
+func (s *followStatus) count(r *importer.Report) {
 	s.Rejected, s.Unconfirmed, s.Conflicts = int64(r.Unread()), r.Unconfirmed(), r.ConflictCount
 	s.Unproven, s.Kept, s.Lockouts = r.Unproven, r.Kept.Count+r.NotDeleted+r.Expired, r.Lockouts.First
 	s.Deleted, s.Widenings, s.Withheld = r.Deleted.Count, r.Widenings.Count, r.Withheld.Count

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/cmd/leancloud"
-	"github.com/quorate/quorate/cmd/leancloud/bring"
-	"github.com/quorate/quorate/node/intake"
+	"github.com/quorate/quorate/internal/importer"
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/importer/loader"
 )
 
 func TestFollowStatus(t *testing.T) {
@@ -21,12 +21,12 @@ func TestFollowStatus(t *testing.T) {
 		Parts:  map[string]*leancloud.Part{"messages": {State: leancloud.Complete}, "lists/muted": {State: leancloud.Complete}},
 		Moment: now, Moments: map[string]time.Time{"lists/muted": now}, LastWrite: leancloud.Activity{Message: now},
 	}
-	conflict := &bring.Report{Conflicts: make([]intake.Conflict, 1), ConflictCount: 1}
-	waiting := &bring.Report{Parts: map[string]*bring.Part{"classes/Post": {State: bring.Some, Unconfirmed: 70}}}
+	conflict := &importer.Report{Conflicts: make([]loader.Conflict, 1), ConflictCount: 1}
+	waiting := &importer.Report{Parts: map[string]*importer.Part{"classes/Post": {State: importer.Some, Unconfirmed: 70}}}
 	down := errors.New("down")
 	var f follower
 	for _, round := range []struct {
-		report              *bring.Report
+		report              *importer.Report
 		fetchErr, importErr error
 		want, not           string
 	}{
@@ -34,7 +34,7 @@ func TestFollowStatus(t *testing.T) {
 		{nil, nil, down, "Behind: 1m0s for objects and new messages, 2m0s for everything", "conflict"},
 		{conflict, down, nil, "(a message), quiet for 2m0s", "New conflict"},
 		{waiting, nil, nil, "import backup --confirm-deletions=70", "everything"},
-		{&bring.Report{Unproven: []string{"lists/blocked.jsonl"}}, nil, nil, "Deletions are not imported from lists/blocked.jsonl", "everything"},
+		{&importer.Report{Unproven: []string{"lists/blocked.jsonl"}}, nil, nil, "Deletions are not imported from lists/blocked.jsonl", "everything"},
 	} {
 		if now = now.Add(time.Minute); round.fetchErr == nil {
 			m.Moments["messages"] = now
@@ -68,7 +68,7 @@ func TestFollowRemindsOfAddOnly(t *testing.T) {
 	for day, want := range map[int]string{8: "", 9: "On 2027-01-11, restart", 11: "--add-only now", 20: "--add-only now"} {
 		for _, addOnly := range []bool{false, true} {
 			var out strings.Builder
-			f := follower{env: &env{stdout: &out}, imports: bring.Options{AddOnly: addOnly}}
+			f := follower{env: &env{stdout: &out}, imports: importer.Options{AddOnly: addOnly}}
 			err := f.round(t.Context(), &leancloud.Round{Manifest: &leancloud.Manifest{}, Now: func() time.Time { return time.Date(2027, 1, day, 0, 0, 0, 0, time.UTC) }})
 			if reminds := strings.Contains(out.String(), "--add-only"); err != nil || reminds != (want != "" && !addOnly) || reminds && !strings.Contains(out.String(), want) {
 				t.Errorf("on day %d with add-only=%v: %v\n%s", day, addOnly, err, &out)

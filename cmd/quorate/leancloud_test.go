@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/cmd/leancloud"
+	"github.com/quorate/quorate/internal/importer/leancloud"
 )
 
 func TestMasterKeyOfLeancloud(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/cmd/internal/plural"
+	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/wire"
 )
 

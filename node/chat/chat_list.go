@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -42,7 +42,7 @@ func enlist(c Client, ids []wire.ConversationID) {
 	c.Host.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 		defer cancel()
-		_ = query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error { // on failure, the next read retries
+		_ = scatter.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error { // on failure, the next read retries
 			_, err := c.change(ctx, c.header(), &state.Enlist{Conversations: part})
 			return err
 		})

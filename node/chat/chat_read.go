@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -35,7 +35,7 @@ func readPreviewsWith(ctx context.Context, c Client, chats []*chat, r PreviewReq
 	for i, one := range chats {
 		ids[i], byID[one.row.Conversation] = one.row.Conversation, one
 	}
-	return query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
+	return scatter.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
 		previews, err := queryShard(ctx, c, PreviewsQuery, part[0], PreviewRequest{part, r.Full, r.Shown})
 		for i := range previews {
 			one := byID[previews[i].Conversation]
@@ -128,7 +128,7 @@ func readMessages(ctx context.Context, c Client, ranges []state.LogRange, comple
 	var mu sync.Mutex
 	found := make(map[wire.ConversationID]*state.MessagePage, len(ranges))
 	root := func(r state.LogRange) string { return string(r.Conversation) }
-	return found, query.EachOf(ctx, c.grouping(), ranges, root, func(ctx context.Context, part []state.LogRange) error {
+	return found, scatter.EachOf(ctx, c.grouping(), ranges, root, func(ctx context.Context, part []state.LogRange) error {
 		pages, err := queryShard(ctx, c, kind, part[0].Conversation, part)
 		mu.Lock()
 		defer mu.Unlock()

@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
@@ -121,8 +121,8 @@ func forEachID[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.
 }
 
 // grouping returns the settings for splitting a list of IDs into one batch of queries for each shard.
-func (c Client) grouping() query.Grouping {
-	return query.Grouping{Shards: c.Host, App: c.App, Size: batchSize, Parallel: maxParallel}
+func (c Client) grouping() scatter.Grouping {
+	return scatter.Grouping{Shards: c.Host, App: c.App, Size: batchSize, Parallel: maxParallel}
 }
 
 // done builds the response of a request whose only result is the list of skipped IDs.

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -90,7 +90,7 @@ func markMessagesRead(ctx context.Context, c Client, ends []state.UnreadEnd) err
 			upto[e.Conversation] = e.Seq
 		}
 	}
-	return query.Each(ctx, c.grouping(), slices.Sorted(maps.Keys(upto)), func(ctx context.Context, part []wire.ConversationID) error {
+	return scatter.Each(ctx, c.grouping(), slices.Sorted(maps.Keys(upto)), func(ctx context.Context, part []wire.ConversationID) error {
 		moves := &state.MoveCursors{}
 		for _, id := range part {
 			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: upto[id]})

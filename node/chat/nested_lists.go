@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -155,7 +155,7 @@ func withThreads(ctx context.Context, c Client, chats []*chat) (map[wire.Convers
 	for i, one := range chats {
 		ids[i] = one.row.Conversation
 	}
-	return found, query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
+	return found, scatter.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
 		some, err := queryGeneral[[]wire.ConversationID](ctx, c, part[0], &generalRequest{Nested: &nestedQuery{Among: part}})
 		mu.Lock()
 		defer mu.Unlock()

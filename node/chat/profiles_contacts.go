@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -16,7 +16,7 @@ import (
 // take for each user, never concurrently.
 func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*state.Person)) error {
 	var mu sync.Mutex
-	return query.Each(ctx, c.grouping(), users, func(ctx context.Context, part []wire.UserID) error {
+	return scatter.Each(ctx, c.grouping(), users, func(ctx context.Context, part []wire.UserID) error {
 		all, err := queryShard(ctx, c, PersonsQuery, part[0], PersonRequest{part, c.Host.Settings(c.App).Presence})
 		mu.Lock()
 		defer mu.Unlock()

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 

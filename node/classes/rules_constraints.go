@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -11,7 +11,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/wire"
 )

@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/internal/release"
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 )
 
 const (

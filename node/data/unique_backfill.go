@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/internal/tasks"
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/wire"

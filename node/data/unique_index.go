@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/leancloud/constraint"
+	"github.com/quorate/quorate/internal/constraint"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
 )

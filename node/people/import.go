@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/node/internal/leancloud/merge"
+	"github.com/quorate/quorate/internal/importer/merge"
 )
 
 // Brought is the outcome of importing an account.

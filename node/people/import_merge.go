@@ -6,8 +6,8 @@ import (
 	"maps"
 	"strings"
 
+	"github.com/quorate/quorate/internal/importer/merge"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // secretRehashed names one of an account's secrets, which are the fields that only nodes can read. The first sign-in

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/importer/merge"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // bcryptHash is a hash of the password "U*U".

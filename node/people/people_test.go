@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/importer/merge"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
-	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // world is the accounts of one app, whose server is in the test.

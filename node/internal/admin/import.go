@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -30,20 +30,20 @@ var errImportDuringUpgrade = errors.New("imports need a newer format level: " + 
 // Import loads data from another service into an app.
 type Import struct {
 	meta *cluster.Meta
-	host intake.Host
+	host loader.Host
 }
 
 // NewImport returns the handler.
-func NewImport(meta *cluster.Meta, host intake.Host) *Import { return &Import{meta: meta, host: host} }
+func NewImport(meta *cluster.Meta, host loader.Host) *Import { return &Import{meta: meta, host: host} }
 
 // batch imports the batch of items in the request's body.
 func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
-	var batch intake.Batch
-	if !httpjson.ReadUpTo(rw, r, intake.MaxBytes+batchOverhead, &batch) {
+	var batch loader.Batch
+	if !httpjson.ReadUpTo(rw, r, loader.MaxBytes+batchOverhead, &batch) {
 		return
 	}
 	var nextImport int64
-	if cluster.Knows(h.meta.Table(), intake.UndoLevel) {
+	if cluster.Knows(h.meta.Table(), loader.UndoLevel) {
 		nextImport = h.host.Millis()
 		batch.AssignImport(nextImport)
 	}
@@ -54,7 +54,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), importTimeout)
 	defer cancel()
-	if batch.UsesSettings() || batch.Part == intake.Conversations && batch.Compare { // another node may have just changed the app's settings
+	if batch.UsesSettings() || batch.Part == loader.Conversations && batch.Compare { // another node may have just changed the app's settings
 		if err := h.meta.Refresh(ctx); err != nil {
 			rw.Header().Set(adminapi.HeaderDone, "no")
 			httpjson.Error(rw, http.StatusServiceUnavailable, fmt.Errorf("read the app's current settings: %w", err))
@@ -62,16 +62,16 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		}
 	}
 	app := callerApp(h.meta.Table(), r)
-	result, err := intake.Take(ctx, h.host, &app, &batch)
+	result, err := loader.Take(ctx, h.host, &app, &batch)
 	switch {
-	case errors.Is(err, intake.ErrBatch), errors.Is(err, data.ErrInvalid):
+	case errors.Is(err, loader.ErrBatch), errors.Is(err, data.ErrInvalid):
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	case err != nil:
 		httpjson.Error(rw, http.StatusServiceUnavailable, err)
 		return
 	}
-	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
+	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), loader.MergeRevision
 	result.Guards = true
 	if len(batch.Items) == 0 { // an import starts with an empty batch, to fetch the node's features and the app's settings
 		result.Protects, result.Restrictions = true, screening.Restrictions(app.Settings)

@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/internal/router/cursors"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -62,7 +62,7 @@ func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) 
 		}
 		byID[root] = p
 	}
-	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (resolved []resolvedPosition, _ error) {
+	found, _ := scatter.Collect(ctx, scatter.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (resolved []resolvedPosition, _ error) {
 		q := &ask.Places{}
 		for _, root := range group {
 			q.Of = append(q.Of, byID[root])

@@ -3,8 +3,8 @@ package leanmessage
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -100,7 +100,7 @@ func (c *client) markRead(ctx context.Context, positions []resolvedPosition) {
 	}
 	// The command has no reply, so an error cannot be reported. The conversations then stay unread until the client
 	// marks them again.
-	_ = query.Each(ctx, query.Grouping{Shards: c.host(), App: c.app, Parallel: 1}, roots, func(ctx context.Context, group []string) error {
+	_ = scatter.Each(ctx, scatter.Grouping{Shards: c.host(), App: c.app, Parallel: 1}, roots, func(ctx context.Context, group []string) error {
 		return c.markReadInShard(ctx, group, byRoot)
 	})
 }
@@ -121,7 +121,7 @@ func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map
 	}
 	moved := 0
 	if len(move.Moves) > 0 {
-		r, err := query.Moved(c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, move))
+		r, err := scatter.Moved(c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, move))
 		if err != nil || r.Refusal != kernel.None {
 			return err
 		}

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -267,8 +267,8 @@ func followedAt(s *ask.State) *followedLog {
 
 // syncConversations runs a sync query for the given conversations, grouped by shard.
 func (c *client) syncConversations(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
-	grouping := query.Grouping{Shards: c.host(), App: c.app, Size: syncBatchSize, Parallel: syncsAtOnce}
-	return query.Collect(ctx, grouping, ids, func(ctx context.Context, group []wire.ConversationID) ([]ask.State, error) {
+	grouping := scatter.Grouping{Shards: c.host(), App: c.app, Size: syncBatchSize, Parallel: syncsAtOnce}
+	return scatter.Collect(ctx, grouping, ids, func(ctx context.Context, group []wire.ConversationID) ([]ask.State, error) {
 		return c.syncBatch(ctx, group, q)
 	})
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"github.com/quorate/quorate/internal/importer/undo"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/leancloud/undo"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/state"

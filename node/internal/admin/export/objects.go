@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/importer/undo"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
-	"github.com/quorate/quorate/node/internal/leancloud/undo"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/push/announcement"

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/portable"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -43,8 +44,8 @@ func Judge(ctx context.Context, c query.Client, app wire.AppID, settings map[str
 		all[one] = portable.Verdict{Withheld: "rows without a verdict"}
 	}
 	var mu sync.Mutex
-	grouping, root := query.Grouping{Shards: c, App: app, Size: wire.MaxPageEntries}, func(s portable.Subject) string { return s.Root }
-	err := query.EachOf(ctx, grouping, slices.Collect(maps.Keys(all)), root, func(ctx context.Context, group []portable.Subject) error {
+	grouping, root := scatter.Grouping{Shards: c, App: app, Size: wire.MaxPageEntries}, func(s portable.Subject) string { return s.Root }
+	err := scatter.EachOf(ctx, grouping, slices.Collect(maps.Keys(all)), root, func(ctx context.Context, group []portable.Subject) error {
 		verdicts, err := query.One(ctx, c, Query, query.To(app, "", group[0].Root), Request{target, group})
 		mu.Lock()
 		defer mu.Unlock()

@@ -3,8 +3,8 @@ package frontend
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -26,7 +26,7 @@ func ConversationIDs(roots []string) []wire.ConversationID {
 // AskEach groups roots (conversation or user ids) by shard, and sends one query for each group of at most
 // [ask.MaxSynced]. It returns the responses in no particular order. It fails if any query fails.
 func AskEach(ctx context.Context, log Log, by Caller, roots []string, newQuery func(roots []string) *ask.Request) ([]*ask.Answer, error) {
-	return query.Collect(ctx, query.Grouping{Shards: log, App: by.App, Size: ask.MaxSynced}, roots, func(ctx context.Context, group []string) ([]*ask.Answer, error) {
+	return scatter.Collect(ctx, scatter.Grouping{Shards: log, App: by.App, Size: ask.MaxSynced}, roots, func(ctx context.Context, group []string) ([]*ask.Answer, error) {
 		answer, err := log.Ask(ctx, by.App, by.User, group[0], newQuery(group))
 		return []*ask.Answer{answer}, err
 	})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
@@ -185,8 +186,8 @@ func announceToUsers(ctx context.Context, c *call, h kernel.Header, send *state.
 func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wire.UserID, erased []*pb.Skipped, _ error) {
 	var mu sync.Mutex
 	isErased := map[wire.UserID]bool{}
-	grouping := shardquery.Grouping{Shards: c.Shards, App: c.caller.App, Size: maxAnnouncedUsers, Parallel: announceConcurrency}
-	err := shardquery.Each(ctx, grouping, users, func(ctx context.Context, part []wire.UserID) error {
+	grouping := scatter.Grouping{Shards: c.Shards, App: c.caller.App, Size: maxAnnouncedUsers, Parallel: announceConcurrency}
+	err := scatter.Each(ctx, grouping, users, func(ctx context.Context, part []wire.UserID) error {
 		found, err := shardquery.One(ctx, c.Shards.Queries(), chat.PersonsQuery, shardquery.To(c.caller.App, "", part[0]), chat.PersonRequest{Persons: part})
 		mu.Lock()
 		defer mu.Unlock()

@@ -9,9 +9,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/meta/apps"
-	shardquery "github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -190,7 +190,7 @@ func (c *call) readOwnInvitations(ctx context.Context) (*pb.Response, error) {
 		return nil, err
 	}
 	known := resp.GetInvitations()
-	found, err := shardquery.Collect(ctx, shardquery.Grouping{Shards: c.Shards, App: c.caller.App, Size: 1}, conversationsOf(known.GetInvitations()), c.readInvitation)
+	found, err := scatter.Collect(ctx, scatter.Grouping{Shards: c.Shards, App: c.caller.App, Size: 1}, conversationsOf(known.GetInvitations()), c.readInvitation)
 	if err == nil {
 		found, err = c.showInvitations(ctx, found)
 	}

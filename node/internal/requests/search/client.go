@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/wire"
@@ -80,8 +81,8 @@ func (c Client) conversations(ctx context.Context, named string) (all []wire.Con
 	return nil, wire.Errorf(wire.CodeLimit, "", "the user has more than %d conversations: search in one at a time", maxConversations)
 }
 
-func (c Client) grouping() query.Grouping {
-	return query.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: conversationsPerQuery, Parallel: concurrentQueries}
+func (c Client) grouping() scatter.Grouping {
+	return scatter.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: conversationsPerQuery, Parallel: concurrentQueries}
 }
 
 func (c Client) query(ctx context.Context, q shardQuery) (shardResult, error) {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/requests/finder"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
@@ -57,7 +58,7 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 func (c Client) withoutBannedOwners(ctx context.Context, groups []*pb.Conversation) ([]*pb.Conversation, error) {
 	var mu sync.Mutex
 	owners := make(map[string]wire.UserID, len(groups))
-	err := query.EachOf(ctx, query.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: 1}, groups, (*pb.Conversation).GetId,
+	err := scatter.EachOf(ctx, scatter.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: 1}, groups, (*pb.Conversation).GetId,
 		func(ctx context.Context, one []*pb.Conversation) error {
 			owner, err := c.ownerOf(ctx, one[0])
 			mu.Lock()

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -62,7 +62,7 @@ func (c Client) findGroups(ctx context.Context, s *nameSearch, all []wire.Conver
 func (c Client) names(ctx context.Context, ids []wire.ConversationID) (map[wire.ConversationID]string, error) {
 	names := make(map[wire.ConversationID]string, len(ids))
 	var mu sync.Mutex
-	return names, query.Each(ctx, c.grouping(), ids, func(ctx context.Context, group []wire.ConversationID) error {
+	return names, scatter.Each(ctx, c.grouping(), ids, func(ctx context.Context, group []wire.ConversationID) error {
 		result, err := c.query(ctx, shardQuery{Conversations: group})
 		mu.Lock()
 		defer mu.Unlock()

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/internal/protocol"
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -90,7 +90,7 @@ func (c Client) gather(ctx context.Context, conversation string, q messageQuery,
 	}
 	found := &page{limit: q.Limit}
 	var open []part
-	for _, group := range query.Groups(c.grouping(), ids) {
+	for _, group := range scatter.Groups(c.grouping(), ids) {
 		open = append(open, part{group, q.Start})
 	}
 	for len(open) > 0 && b.step() {
@@ -127,7 +127,7 @@ func (c Client) round(ctx context.Context, open []part, q messageQuery, strict b
 		groups[i] = p.ids
 	}
 	var mu sync.Mutex
-	err = query.EachGroup(ctx, c.grouping(), groups, func(ctx context.Context, i int, ids []wire.ConversationID) error {
+	err = scatter.EachGroup(ctx, c.grouping(), groups, func(ctx context.Context, i int, ids []wire.ConversationID) error {
 		partQuery := q
 		partQuery.Start, partQuery.Work = open[i].next, q.Work/time.Duration(len(open))
 		result, err := c.query(ctx, shardQuery{Conversations: ids, Strict: strict, Messages: &partQuery})

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/router/propose"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -31,7 +31,7 @@ var errFull = errors.New("too many cursor moves are pending")
 // Batcher collects cursor moves. For each member and each device, it keeps only the move that advances the cursor
 // furthest.
 type Batcher struct {
-	shards   query.Divider
+	shards   scatter.Divider
 	interval time.Duration
 	// propose proposes a command and waits for a bounded time. It proposes even if the context is done.
 	propose func(context.Context, kernel.Header, kernel.Command) (kernel.Result, error)
@@ -68,7 +68,7 @@ type position struct {
 type SubmitFunc func(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 
 // New returns a batcher, which proposes nothing until [Batcher.Run] is called.
-func New(router *route.Router, shards query.Divider) *Batcher {
+func New(router *route.Router, shards scatter.Divider) *Batcher {
 	c := newBatcher(shards, flushInterval)
 	c.propose = func(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
@@ -80,7 +80,7 @@ func New(router *route.Router, shards query.Divider) *Batcher {
 
 // NewOnDemand returns a batcher for an owner that cannot call Run. Whenever moves are pending, the batcher calls the
 // function spawn to start a goroutine that flushes them.
-func NewOnDemand(shards query.Divider, submit SubmitFunc, spawn func(func(context.Context)), interval time.Duration) *Batcher {
+func NewOnDemand(shards scatter.Divider, submit SubmitFunc, spawn func(func(context.Context)), interval time.Duration) *Batcher {
 	c := newBatcher(shards, interval)
 	c.submit, c.spawn = submit, spawn
 	c.propose = func(_ context.Context, h kernel.Header, command kernel.Command) (result kernel.Result, err error) {
@@ -95,7 +95,7 @@ func NewOnDemand(shards query.Divider, submit SubmitFunc, spawn func(func(contex
 	return c
 }
 
-func newBatcher(shards query.Divider, interval time.Duration) *Batcher {
+func newBatcher(shards scatter.Divider, interval time.Duration) *Batcher {
 	c := &Batcher{shards: shards, interval: interval, members: map[memberKey]position{}, devices: map[deviceKey]wire.Seq{}}
 	c.confirmed.due = time.NewTimer(confirmInterval)
 	c.confirmed.due.Stop()
@@ -214,8 +214,8 @@ func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 	return true
 }
 
-func (c *Batcher) grouping(app wire.AppID, moves int) query.Grouping {
-	return query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: moves}
+func (c *Batcher) grouping(app wire.AppID, moves int) scatter.Grouping {
+	return scatter.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: moves}
 }
 
 // proposeMoves proposes moves to all their shards concurrently, and waits for the results. It retries after a shard
@@ -223,8 +223,8 @@ func (c *Batcher) grouping(app wire.AppID, moves int) query.Grouping {
 // next moves.
 func (c *Batcher) proposeMoves(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
 	root := func(m state.CursorMove) string { return string(m.Conversation) }
-	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []state.CursorMove) error {
-		_, err := query.Moved(send(ctx, state.MoveCursors{Moves: group}))
+	_ = scatter.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []state.CursorMove) error {
+		_, err := scatter.Moved(send(ctx, state.MoveCursors{Moves: group}))
 		return err
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -61,12 +61,12 @@ func (c *Batcher) flushConfirmed(ctx context.Context, proposing *sync.WaitGroup)
 // moveAndConfirm confirms each shard's moves when that shard has answered.
 func (c *Batcher) moveAndConfirm(ctx context.Context, app wire.AppID, moves []*confirmedMove) {
 	root := func(m *confirmedMove) string { return string(m.Conversation) }
-	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []*confirmedMove) error {
+	_ = scatter.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []*confirmedMove) error {
 		command := &state.MoveCursors{Moves: make([]state.CursorMove, len(group))}
 		for i, m := range group {
 			command.Moves[i] = m.CursorMove
 		}
-		result, err := query.Moved(c.propose(ctx, kernel.Header{App: app}, command))
+		result, err := scatter.Moved(c.propose(ctx, kernel.Header{App: app}, command))
 		if err != nil {
 			return err
 		}

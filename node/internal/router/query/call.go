@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )
@@ -43,7 +44,7 @@ func One[Request, Response any](ctx context.Context, c Client, kind *Kind[Reques
 		defer cancel()
 	}
 	pending := &call[Request, Response]{kind: kind, table: c.Table, request: request}
-	encoded, err := c.Router.Query(ctx, route.Query{Slot: h.Slot, App: h.App, User: h.User, AtLeast: h.AtLeast, Span: spanOf(ctx, h.Slot), Typed: pending})
+	encoded, err := c.Router.Query(ctx, route.Query{Slot: h.Slot, App: h.App, User: h.User, AtLeast: h.AtLeast, Span: scatter.SpanOf(ctx, h.Slot), Typed: pending})
 	if err != nil {
 		return none, err
 	}

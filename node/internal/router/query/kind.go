@@ -9,7 +9,7 @@
 //     version number that rises once all nodes have been upgraded.
 //   - Every query goes through the [Router], which records metrics. The read is linearizable unless [Header.AtLeast] is
 //     set.
-//   - A shard never answers for IDs that a split has moved to another shard. [Each] sends those IDs to their new shard.
+//   - A shard never answers for IDs that a split has moved to another shard. [scatter.Each] sends them to their new shard.
 package query
 
 import (

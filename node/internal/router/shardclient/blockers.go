@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/meta/apps"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -127,7 +128,7 @@ func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.User
 func (c *Client) BlockersAndDecliners(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) (blockers, decliners []wire.UserID, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
-	persons, err := query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
+	persons, err := scatter.Collect(ctx, scatter.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
 		func(ctx context.Context, group []wire.UserID) ([]state.Person, error) {
 			return query.One(ctx, c.Queries(), chat.PersonsQuery, query.To(app, actor, group[0]), chat.PersonRequest{Persons: group})
 		})
@@ -143,7 +144,7 @@ func (c *Client) BlockersAndDecliners(ctx context.Context, app wire.AppID, actor
 			decliners = append(decliners, persons[i].User)
 		}
 	}
-	blockers, err = query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
+	blockers, err = scatter.Collect(ctx, scatter.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
 		func(ctx context.Context, candidate []wire.UserID) ([]wire.UserID, error) {
 			contacts, err := query.One(ctx, c.Queries(), chat.ContactsQuery, query.To(app, candidate[0], candidate[0]), state.ContactQuery{Named: []wire.UserID{actor}})
 			if err != nil || len(contacts.Named) == 0 || !contacts.Named[0].Blocks {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/node/route"
@@ -158,7 +159,7 @@ type storedDevices struct {
 }
 
 func (c *Client) queryDevices(ctx context.Context, app wire.AppID, users []wire.UserID) ([]storedDevices, error) {
-	return query.Collect(ctx, c.grouping(app, maxDevicesQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]storedDevices, error) {
+	return scatter.Collect(ctx, c.grouping(app, maxDevicesQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]storedDevices, error) {
 		found, err := query.One(ctx, c.queries(), DevicesQuery, query.To(app, "", group[0]), request{kind: queryDevices, users: group})
 		if err != nil {
 			return nil, err

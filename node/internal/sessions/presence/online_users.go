@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -21,7 +22,7 @@ type Client struct {
 
 // Online returns the subset of the given users who have a session on any node.
 func (c *Client) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
-	return query.Collect(ctx, c.grouping(app, maxQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
+	return scatter.Collect(ctx, c.grouping(app, maxQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
 		online, err := query.One(ctx, c.queries(), Query, query.To(app, "", group[0]), request{kind: queryOnline, users: group})
 		return online.Users, err
 	})
@@ -50,8 +51,8 @@ func (c *Client) queries() query.Client { return query.Client{Router: c.Router, 
 // cheap, and push notifications are delayed until the queries finish.
 const parallelQueries = 64
 
-func (c *Client) grouping(app wire.AppID, size int) query.Grouping {
-	return query.Grouping{Shards: c.queries(), App: app, Size: size, Parallel: parallelQueries}
+func (c *Client) grouping(app wire.AppID, size int) scatter.Grouping {
+	return scatter.Grouping{Shards: c.queries(), App: app, Size: size, Parallel: parallelQueries}
 }
 
 func distinct(users []wire.UserID) []wire.UserID {

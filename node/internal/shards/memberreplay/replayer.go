@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -103,15 +104,15 @@ func (r *Replayer) replayPage(ctx context.Context, app wire.AppID, slot wire.Slo
 	if err != nil {
 		return nil, err
 	}
-	grouping := query.Grouping{Shards: query.Client{Table: r.table}, App: app, Parallel: 1}
-	err = query.EachOf(ctx, grouping, a.Members.All, func(m state.Joined) string { return string(m.User) }, func(ctx context.Context, group []state.Joined) error {
+	grouping := scatter.Grouping{Shards: query.Client{Table: r.table}, App: app, Parallel: 1}
+	err = scatter.EachOf(ctx, grouping, a.Members.All, func(m state.Joined) string { return string(m.User) }, func(ctx context.Context, group []state.Joined) error {
 		rows := make([]kernel.OutboxRow, len(group))
 		for i, m := range group {
 			rows[i] = m.Told(app)
 		}
 		for len(rows) > 0 {
 			n := replicas.RowsPerCommand(rows)
-			if _, err := query.Moved(propose.Internal(ctx, r.router, "chores", &kernel.DeliverOutbox{Rows: rows[:n]})); err != nil {
+			if _, err := scatter.Moved(propose.Internal(ctx, r.router, "chores", &kernel.DeliverOutbox{Rows: rows[:n]})); err != nil {
 				return err
 			}
 			rows = rows[n:]

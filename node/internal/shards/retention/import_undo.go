@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/importer/undo"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/leancloud/undo"
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/shard/document"
 )

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/internal/throttle"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -245,7 +246,7 @@ func (p *chatPass) readAccounts(ctx context.Context, chats []state.ServiceThread
 	slices.Sort(ids)
 	var mu sync.Mutex
 	accounts := map[wire.ConversationID]state.ServiceState{}
-	return accounts, query.Each(ctx, query.Grouping{Shards: p.queries, App: p.app}, slices.Compact(ids), func(ctx context.Context, part []wire.ConversationID) error {
+	return accounts, scatter.Each(ctx, scatter.Grouping{Shards: p.queries, App: p.app}, slices.Compact(ids), func(ctx context.Context, part []wire.ConversationID) error {
 		found, err := query.One(ctx, p.queries, AccountsQuery, query.To(p.app, "", part[0]), AccountsRequest{States: part})
 		mu.Lock()
 		defer mu.Unlock()

@@ -1,0 +1,348 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/files"
+)
+
+// Options say what to bring in, and how. The first two are needed.
+type Options struct {
+	// Paths are directories, archives and files that leancloud fetch has written or
+	// LeanCloud's console has exported.
+	Paths []string
+
+	// Send hands a batch to a node. An error that is [Final] ends the run; after another
+	// one the same batch is sent again.
+	Send func(ctx context.Context, b *loader.Batch) (*loader.Answer, error)
+
+	// Upload hands the content of a file to a node: id is that of its object. An error that is
+	// Final has this file left. Default: no content is brought in.
+	Upload func(ctx context.Context, id string, size int64, content io.Reader) error
+
+	// Mode says whether to take what is there, or only to look. Default: Take.
+	Mode Mode
+	// Memory is a directory that remembers what was taken into which cluster, so that the
+	// next run does not send it again. Default: everything is sent.
+	Memory string
+	// Again sends what is remembered, too.
+	Again bool
+	// Parallel is how many batches are under way at once. Default 4, at most 64.
+	Parallel int
+	// Patience is how long one batch is sent again before the run is given up. Default 15m.
+	Patience time.Duration
+	// Say takes sentences for people. Default: nobody hears them.
+	Say func(format string, args ...any)
+	// Left is told of each line that was not taken, or not whole. It may be called from
+	// several goroutines. Default: nobody is told; the report has some of them.
+	Left func(Remark)
+	// Reading supplies what files do not say about themselves, such as their class.
+	Reading source.Options
+	// ConfirmDeletions allows an unusual loss of up to so many deleted and overwritten rows.
+	// Default: it is not carried out, see [Report.Unconfirmed].
+	ConfirmDeletions int
+	// ConfirmRules allows class rules that take access away from clients, and wider ones from an older
+	// fetch than the last imported. See [Report.Lockouts] and [Report.Widenings].
+	ConfirmRules bool
+	// AddOnly imports new rows, members and messages, and neither deletes nor replaces anything.
+	AddOnly bool
+	// UpdateOnly changes and deletes what the cluster has. It creates no row, and widens no class rule.
+	UpdateOnly bool
+	// Restore deletes nothing, and imports objects and members of roles and relations that were deleted.
+	Restore bool
+}
+
+// Mode is what to do with the directory.
+type Mode string
+
+// The modes. In the last two nothing is changed.
+const (
+	Take   Mode = ""
+	DryRun Mode = "dry run" // say what would be taken
+	Verify Mode = "verify"  // compare it with what is in the cluster
+)
+
+// ErrFinal is in the chain of an error that would come again.
+var ErrFinal = errors.New("bring: it would fail again")
+
+// Final returns an error that says the same and is ErrFinal.
+func Final(err error) error { return finalError{err} }
+
+type finalError struct{ error }
+
+func (e finalError) Unwrap() []error { return []error{e.error, ErrFinal} }
+
+const (
+	usualParallel = 4
+	mostParallel  = 64
+	usualPatience = 15 * time.Minute
+)
+
+func (o Options) withDefaults() Options {
+	o.Parallel = min(cmp.Or(o.Parallel, usualParallel), mostParallel)
+	o.Patience = cmp.Or(o.Patience, usualPatience)
+	if o.Say == nil {
+		o.Say = func(string, ...any) {}
+	}
+	if o.Left == nil {
+		o.Left = func(Remark) {}
+	}
+	return o
+}
+
+// stages are what can be taken, in the order in which it must be: by the names of the parts
+// in a source, and for the nodes.
+var stages = []struct{ part, name string }{ //nolint:gochecknoglobals // a table
+	{anyClass + classes.PermissionClass, loader.Objects}, // a cluster's rules, before what they protect
+	{"classes/_Conversation", loader.Conversations},
+	{"lists/subscribers", loader.Subscribers},
+	{"classes/_ConversationMemberInfo", loader.Roles},
+	{"lists/roles", loader.Roles},
+	{"lists/muted", loader.Muted},
+	{"lists/blocked", loader.Blocked},
+	{"lists/blocking", loader.Blocking},
+	{"messages", loader.Messages},
+	{threadsPart, loader.Threads}, // after what the services have said to all
+	{"classes/_SysMessage", loader.Threads},
+	{"lists/unread", loader.Unread},          // after the messages
+	{anyClass + files.Class, loader.Objects}, // before the objects that refer to files
+	{anyClass, loader.Objects},
+	{"lists/role-members", loader.RoleMembers},
+	{"lists/relations", loader.Relations},
+}
+
+// anyClass stands for all classes that have no stage of their own.
+const anyClass = "classes/"
+
+// stageOf tells to which stage a part belongs; "": it is not taken.
+func stageOf(part string) string {
+	for _, s := range stages {
+		if s.part == part {
+			return part
+		}
+	}
+	if strings.HasPrefix(part, anyClass) {
+		return anyClass
+	}
+	return ""
+}
+
+// threadsPart has what single users and services have said to each other.
+const threadsPart = "lists/threads"
+
+// run brings in what is behind some paths.
+type run struct {
+	*Options
+
+	report  *Report
+	sources []*opened
+	memory  *memory
+	rules   *missingRules
+	gaps    *gapFinder
+	listed  *names // conversations that are in the sources
+	deleted *names // those of them that a later fetch lacks
+	threads bool   // messages of threads come with a part of their own
+
+	ledgers   map[ledgerID]*ledger
+	empty     []*Part // of empty files, which are not sent
+	populated bool    // the app may have imported rows of the classes or lists
+	legacy    bool    // an earlier release may have imported into it
+
+	guards  []*guard
+	guarded bool // the nodes classify overwrites
+
+	protects   bool // the nodes can withhold what widens access
+	lossWaits  bool // for confirmation
+	confirmed  bool // a loss that would wait is carried out
+	staleRules bool // a later schema export has been imported
+
+	fileSettings string // see [loader.Answer.FileSettings]; empty if a node cannot check file URLs
+
+	mu       sync.Mutex // of the report's lists
+	reported *names
+}
+
+func newRun(o *Options) *run {
+	return &run{Options: o, report: &Report{Mode: o.Mode, Paths: o.Paths, Parts: map[string]*Part{}}, listed: newNames(), deleted: newNames(), reported: newNames()}
+}
+
+// opened is a source, and the stages for which it has something.
+type opened struct {
+	*source.Source
+
+	prefix string // of its files in the report
+	stages map[string]bool
+	whole  time.Time // it has all conversations that were there then; zero: who knows
+}
+
+// In brings in what the paths have, part by part across all of them: deletions, schemas, and then
+// rows. So no object is ever there without the permissions of its class, and no deleted one gets
+// wider permissions. The order of the paths does not matter. The report is there after an error, too.
+func In(ctx context.Context, o Options) (*Report, error) {
+	o = o.withDefaults()
+	r := newRun(&o)
+	defer r.report.sortChanges()
+	set, err := source.OpenAll(o.Paths, o.Reading)
+	if err != nil {
+		return nil, err
+	}
+	r.rules = &missingRules{set: set, refused: map[string]string{}, waiting: map[string]bool{}}
+	for _, s := range set.Sources {
+		if err := r.list(s); err != nil {
+			return nil, err
+		}
+	}
+	r.listSchemas(set.Schemas())
+	r.gaps = newGapFinder(set, o.Left)
+	if err := r.remember(ctx); err != nil {
+		return r.report, err
+	}
+	defer r.memory.close()
+	if err := r.reconcile(ctx, set.Schemas()); err != nil {
+		return r.report, err
+	}
+	if err := r.schemas(ctx, set.Schemas()); err != nil {
+		return r.report, err
+	}
+	if err := r.rows(ctx); err != nil {
+		return r.report, err
+	}
+	r.report.Gaps = r.gaps.result()
+	if r.report.Unique, err = BuildIndexes(ctx, o); err != nil {
+		return r.report, err
+	}
+	for _, s := range r.sources {
+		if o.Upload == nil {
+			break
+		}
+		if err := r.files(ctx, s); err != nil {
+			return r.report, err
+		}
+	}
+	if o.Mode == Verify && !r.report.partsComplete() && !r.awaitsRepair() {
+		return r.report, r.memory.forget()
+	}
+	return r.report, r.recheckFileURLs(ctx)
+}
+
+// rows sends the lines of all sources, stage by stage.
+func (r *run) rows(ctx context.Context) error {
+	if r.memory.revision >= loader.MergeRevision {
+		if err := r.adoptBaselines(ctx); err != nil {
+			return err
+		}
+	}
+	return r.eachFile(func(ledgerID) bool { return true }, func(s *opened, f *source.File, name string) error { return r.file(ctx, s, f, name) })
+}
+
+// eachFile visits the files of the wanted parts, in the order of the stages.
+func (r *run) eachFile(wanted func(ledgerID) bool, visit func(s *opened, f *source.File, name string) error) error {
+	for _, stage := range stages {
+		selected := func(part string) bool { return stageOf(part) == stage.part && wanted(idOfPart(stage.name, part)) }
+		for _, s := range r.sources {
+			if !s.stages[stage.part] {
+				continue
+			}
+			err := s.Each(selected, func(f *source.File) error { return visit(s, f, stage.name) })
+			if err != nil && !errors.Is(err, source.ErrTorn) { // that was said
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// reconcile prepares the cluster for the rules and rows.
+func (r *run) reconcile(ctx context.Context, schemas []*source.Schema) error {
+	if err := r.checkFileURLs(ctx); err != nil {
+		return err
+	}
+	if r.memory.revision < loader.MergeRevision {
+		r.legacy = true
+		return nil
+	}
+	if err := r.checkSchemas(ctx, schemas); err != nil {
+		return err
+	}
+	if err := r.deletions(ctx); err != nil {
+		return err
+	}
+	for _, p := range r.empty {
+		p.end(r.Mode, loader.Objects)
+	}
+	if !r.populated && len(r.ledgers) > 0 { // the app may have been deleted and created again
+		// Only a fetched directory speaks for the whole app.
+		durable := r.Mode == Take && slices.ContainsFunc(r.sources, func(s *opened) bool { return s.Manifest != nil })
+		if err := r.memory.reset(durable); err != nil {
+			return err
+		}
+	}
+	return r.decideWidening(ctx)
+}
+
+// remember finds out where everything goes, and what was taken there before.
+func (r *run) remember(ctx context.Context) error {
+	node, err := r.call(ctx, &loader.Batch{Part: loader.Conversations, Compare: true})
+	if err != nil {
+		return err
+	}
+	if node.Revision < loader.MergeRevision && slices.ContainsFunc(r.sources, func(s *opened) bool { return s.Manifest != nil && len(s.Manifest.Snapshots) > 0 }) {
+		return Final(errors.New("the cluster's version would miss deletions and overwrite changes made here: upgrade the cluster first"))
+	}
+	if err := cmp.Or(r.checkGuards(node), r.checkRestrictions(node)); err != nil {
+		return err
+	}
+	r.identify(node)
+	dir := r.Memory
+	if r.Mode == DryRun {
+		dir = ""
+	}
+	m, err := openMemory(dir, node.Place, r.Again || r.Restore)
+	if err != nil {
+		r.Say("progress cannot be saved, so the next run sends everything again: %v", err)
+	}
+	if r.Mode == Verify {
+		m.seen = map[mark]uint16{}
+	}
+	m.revision, r.memory, r.fileSettings = node.Revision, m, node.FileSettings
+	return nil
+}
+
+const filesPrefix = "files/"
+
+func (r *run) newSender(s *opened, f *source.File, name string) *sender {
+	l := r.ledgers[idOfPart(name, f.Part)]
+	return &sender{
+		run: r, name: name, class: strings.TrimPrefix(f.Part, anyClass), file: s.name(f.Name), began: clock.System(), whole: s.whole,
+		origin: l.originOf(s, f.Name), ledger: l,
+	}
+}
+
+// file brings in the lines of one file.
+func (r *run) file(ctx context.Context, s *opened, f *source.File, name string) error {
+	part := r.report.Parts[s.name(f.Name)]
+	if part == nil {
+		return nil // it has come since
+	}
+	one := r.newSender(s, f, name)
+	one.part = part
+	if name == loader.Objects && r.Mode != Verify {
+		one.withheld = r.rules.check(one.class)
+	}
+	if err := one.bringFile(ctx, f); err != nil {
+		return err
+	}
+	part.end(r.Mode, name)
+	return nil
+}

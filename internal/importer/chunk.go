@@ -1,0 +1,91 @@
+package importer
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
+	"hash"
+	"sync/atomic"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// item is a line on its way.
+type item struct {
+	text   json.RawMessage
+	number int64
+	key    string // whose order with others counts: its conversation
+	client string // of a thread, once it was checked: whose it is
+	of     *chunk
+
+	revised bool // nodes take more of it than they once did
+
+	superseded bool // a later complete fetch may lack it
+	unlisted   bool // the cluster has no entry for it, whatever the cache says
+}
+
+// chunk is lines that are kept in memory as one.
+type chunk struct {
+	mark  mark
+	items []item
+	bytes int
+	hash  hash.Hash
+
+	revised bool        // one of its lines is
+	known   bool        // an earlier run has taken all its lines, and they are sent to repair or remark
+	left    atomic.Bool // a line was not taken
+
+	salt string // what else decides whether its lines need to be sent
+
+	waits  atomic.Int64 // lines without an answer
+	gone   atomic.Int64
+	remark atomic.Bool // something is to be said of it each time
+}
+
+// The ends of chunks hang on the lines, so that one more line changes one chunk. On
+// average it has 256 lines.
+const (
+	chunkEnd   = 256
+	chunkLines = 2048
+	chunkBytes = 1 << 20
+)
+
+// rules is part of every mark and stays as it is: see [memory.doneMark].
+const rules = 1
+
+func newChunk(part string) *chunk {
+	c := &chunk{hash: sha256.New()}
+	c.hash.Write(binary.AppendUvarint(nil, rules))
+	c.write([]byte(part))
+	return c
+}
+
+// uncached returns a chunk that the cache never keeps.
+func uncached() *chunk {
+	c := &chunk{}
+	c.remark.Store(true)
+	c.left.Store(true)
+	return c
+}
+
+func (c *chunk) write(text []byte) {
+	c.hash.Write(binary.AppendUvarint(nil, uint64(len(text))))
+	c.hash.Write(text)
+}
+
+// add takes a line, and tells whether it was the last one.
+func (c *chunk) add(i item) (full bool) {
+	i.of, c.revised = c, c.revised || i.revised
+	c.items, c.bytes = append(c.items, i), c.bytes+len(i.text)
+	c.write(i.text)
+	return xxhash.Sum64(i.text)%chunkEnd == 0 || len(c.items) == chunkLines || c.bytes >= chunkBytes
+}
+
+// close ends a chunk, whose lines are on their way then.
+func (c *chunk) close() []item {
+	c.mark = mark(c.hash.Sum(nil))
+	c.waits.Store(int64(len(c.items)))
+	items := c.items
+	c.items = nil
+	return items
+}

@@ -1,0 +1,248 @@
+package importer
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"hash/maphash"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/leancloud"
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/wire/jsontext"
+)
+
+// gapFinder works out what no source of an import has. It goes by what the sources contain, so one
+// source fills the gaps of another. It does not ask the cluster, which may have more from an
+// earlier import. Only the goroutine that reads the sources uses it.
+type gapFinder struct {
+	set  *source.Set
+	left func(Remark)
+
+	parts      map[string]bool // that a source has, and that no fetch calls incomplete
+	joins      map[string]bool // CLASS.COLUMN of relations that have a file of their own
+	unfinished []string        // parts of fetches
+	allRules   bool            // a class without permissions had none
+
+	rows      map[string]bool      // classes that have any
+	relations map[string]bool      // CLASS.COLUMN
+	acls      map[string]*coverage // only of classes with a file that may lack them
+	passwords *coverage            // nil if no file can lack them
+	missing   *names               // files without content
+	contents  Gap
+}
+
+// coverage counts the objects for which no row has a certain column, in about 20 bytes for each object.
+type coverage struct {
+	seed    maphash.Seed
+	covered map[uint64]bool
+	missing int64
+}
+
+func newCoverage() *coverage { return &coverage{seed: maphash.MakeSeed(), covered: map[uint64]bool{}} }
+
+func (c *coverage) add(id string, has bool) {
+	key := maphash.String(c.seed, id)
+	had, seen := c.covered[key]
+	switch c.covered[key] = had || has; {
+	case !seen && !has:
+		c.missing++
+	case seen && !had && has:
+		c.missing--
+	}
+}
+
+const (
+	messagesPart    = "messages"
+	roleMembersPart = "lists/role-members"
+	relationsPart   = "lists/relations"
+)
+
+func newGapFinder(set *source.Set, left func(Remark)) *gapFinder {
+	g := &gapFinder{
+		set: set, left: left, parts: map[string]bool{}, joins: map[string]bool{}, rows: map[string]bool{},
+		relations: map[string]bool{}, acls: map[string]*coverage{}, missing: newNames(),
+	}
+	for _, s := range set.Sources {
+		for _, e := range s.Entries {
+			g.addEntry(s.Manifest, e)
+		}
+		if s.Manifest != nil {
+			g.addManifest(s.Manifest)
+		}
+	}
+	return g
+}
+
+func (g *gapFinder) addEntry(m *leancloud.Manifest, e *source.Entry) {
+	g.allRules = g.allRules || e.Schema && e.Part == "" && hasFetched(m, "export/schema")
+	switch {
+	case e.Part == relationsPart && e.Relation() != "":
+		g.joins[e.Relation()] = true
+	case !e.Fetched() || m == nil || m.Parts[e.Part] == nil:
+		g.parts[e.Part] = true
+	}
+	if e.Part != anyClass+e.Class {
+		return
+	}
+	if !hasACLs(m, e) {
+		g.acls[e.Class] = newCoverage()
+	}
+	if e.Class == classes.UserClass && !hasPasswords(m, e) {
+		g.passwords = newCoverage()
+	}
+}
+
+func (g *gapFinder) addManifest(m *leancloud.Manifest) {
+	g.allRules = g.allRules || isOfCluster(m)
+	for name, p := range m.Parts {
+		ownGap := strings.HasPrefix(name, "export/") || slices.Contains([]string{"files", schemasName, messagesPart, roleMembersPart, relationsPart}, name)
+		if hasFetched(m, name) {
+			g.parts[name] = true
+		} else if p != nil && p.State != leancloud.Skipped && !p.NoACL && !ownGap {
+			g.unfinished = append(g.unfinished, name)
+		}
+	}
+}
+
+// hasFetched reports whether a fetch got all that the server had of a part. The manifest may be nil.
+func hasFetched(m *leancloud.Manifest, part string) bool {
+	return m != nil && m.Parts[part] != nil && (m.Parts[part].State == leancloud.Complete || m.Parts[part].State == leancloud.NotServed)
+}
+
+func isOfCluster(m *leancloud.Manifest) bool {
+	return m != nil && (m.Origin == "quorate" || hasFetched(m, anyClass+classes.PermissionClass))
+}
+
+// hasACLs reports whether a row of a file that has no ACL had none at the server either.
+func hasACLs(m *leancloud.Manifest, e *source.Entry) bool {
+	return e.Exported() || e.Fetched() && m != nil && (isOfCluster(m) || m.Revision > 0 && (m.ACLs || hasFetched(m, e.Part)))
+}
+
+// hasPasswords is the same for passwords.
+func hasPasswords(m *leancloud.Manifest, e *source.Entry) bool {
+	return e.Exported() || e.Fetched() && isOfCluster(m)
+}
+
+// observeGaps shows the gap finder a row that is about to be imported.
+func (s *sender) observeGaps(f *source.File, i *item) {
+	g := s.gaps
+	if g == nil || s.op != "" || i.key == "" || s.name != loader.Objects && s.name != loader.Conversations {
+		return
+	}
+	g.observe(f, i)
+	// An export in a complete fetch may be newer than the fetched files.
+	if s.class == files.Class && (!f.Entry().Exported() || !hasFetched(f.Manifest(), "files")) {
+		g.observeFile(s.file, i)
+	}
+}
+
+func (g *gapFinder) observe(f *source.File, i *item) {
+	m, e := f.Manifest(), f.Entry()
+	g.rows[e.Class] = true
+	if c := g.acls[e.Class]; c != nil {
+		c.add(i.key, hasACLs(m, e) || hasColumn(i.text, "ACL"))
+	}
+	if e.Class == classes.UserClass && g.passwords != nil {
+		g.passwords.add(i.key, hasPasswords(m, e) || hasColumn(i.text, "password", "bcryptPassword"))
+	}
+	if !g.parts[relationsPart] && bytes.Contains(i.text, []byte(`"Relation"`)) {
+		for name, value := range jsontext.Members(i.text) {
+			g.observeColumn(e.Class+"."+string(name), value, "__type")
+		}
+	}
+}
+
+func hasColumn(row []byte, columns ...string) bool {
+	for name, value := range jsontext.Members(row) {
+		if slices.Contains(columns, string(name)) && string(value) != "null" && string(value) != `""` {
+			return true
+		}
+	}
+	return false
+}
+
+// observeColumn notes a column whose value or definition has the type Relation under typeKey.
+func (g *gapFinder) observeColumn(column string, value json.RawMessage, typeKey string) {
+	for key, kind := range jsontext.Members(value) {
+		if string(key) == typeKey && string(kind) == `"Relation"` && !g.joins[column] && column != "_Role.users" && column != "_Role.roles" {
+			g.relations[column] = true
+		}
+	}
+}
+
+func (g *gapFinder) observeFile(file string, i *item) {
+	if g.set.HasUpload(i.key) {
+		return
+	}
+	hosted := source.ParseHostedFile(i.text)
+	if hosted == nil || !g.missing.addNew(i.key) {
+		return
+	}
+	name := cmp.Or(hosted.Key, hosted.ID)
+	if g.contents.Rows++; len(g.contents.Names) < maxGapFiles {
+		g.contents.Names = append(g.contents.Names, name)
+	}
+	g.left(Remark{File: file, Line: i.number, Taken: true, Text: fmt.Sprintf("no source has the content of file %s: %s", hosted.ID, name)})
+}
+
+// result returns the gaps, once all rows have been observed.
+func (g *gapFinder) result() []Gap {
+	schemas := map[string]*source.Schema{}
+	for _, s := range g.set.Schemas() {
+		schemas[s.Class] = s
+		for name, definition := range s.Columns {
+			if g.rows[s.Class] && !g.parts[relationsPart] {
+				g.observeColumn(s.Class+"."+name, definition, "type")
+			}
+		}
+	}
+	unfinished := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(g.unfinished))), func(part string) bool { return g.parts[part] })
+	gaps := slices.Concat(g.accessGaps(schemas, false), g.accessGaps(schemas, true))
+	if g.rows[classes.RoleClass] && !g.parts[roleMembersPart] {
+		gaps = append(gaps, explain(gapRoleMembers, Gap{Names: []string{classes.RoleClass}}))
+	}
+	if g.passwords != nil && g.passwords.missing > 0 {
+		gaps = append(gaps, explain(gapPasswords, Gap{Names: []string{classes.UserClass}, Rows: g.passwords.missing}))
+	}
+	if g.rows[classes.ConversationClass] && !g.parts[messagesPart] {
+		gaps = append(gaps, explain(gapMessages, Gap{Names: []string{classes.ConversationClass}}))
+	}
+	gaps = append(gaps, explain(gapRelations, Gap{Names: slices.Sorted(maps.Keys(g.relations))}), explain(gapContents, g.contents), explain(gapFetch, Gap{Names: unfinished}))
+	return slices.DeleteFunc(gaps, func(gap Gap) bool { return len(gap.Names) == 0 })
+}
+
+// accessGaps returns the missing permissions and ACLs, either of the classes that have restrictive defaults or of the others.
+func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted bool) []Gap {
+	var rules, acls Gap
+	for _, class := range g.servedClasses() {
+		s := cmp.Or(schemas[class], &source.Schema{})
+		if s.Closed || restricted != slices.Contains([]string{classes.UserClass, files.Class, classes.InstallationClass}, class) {
+			continue
+		}
+		if s.Permissions == nil && !g.allRules && !g.rows[classes.PermissionClass] {
+			rules.Names = append(rules.Names, class)
+		}
+		if c := g.acls[class]; c != nil && c.missing > 0 {
+			acls.Names, acls.Rows = append(acls.Names, class), acls.Rows+c.missing
+		}
+	}
+	return []Gap{explainAccess(gapPermissions, rules, restricted), explainAccess(gapACLs, acls, restricted)}
+}
+
+// servedClasses returns the classes that clients can reach. An empty one counts too: clients can fill it.
+func (g *gapFinder) servedClasses() []string {
+	all := maps.Clone(g.rows)
+	for part := range g.parts {
+		if class, ok := strings.CutPrefix(part, anyClass); ok && !strings.HasPrefix(class, "_") && !strings.Contains(class, "~") {
+			all[class] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(class string) bool { return !classes.Served(class) || class == classes.PermissionClass })
+}

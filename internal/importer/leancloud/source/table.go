@@ -1,0 +1,265 @@
+package source
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/plural"
+)
+
+// table is a CSV file whose header has been read.
+type table struct {
+	*csvReader
+
+	names   []string          // "" for a column without a name
+	types   map[string]column // from the row of types, or else from a schema
+	titles  int               // records above the header
+	samples samples
+}
+
+// headerError is why a whole table is not read.
+type headerError struct{ error }
+
+var columnName = regexp.MustCompile(`^[\pL\pN_]+$`)
+
+// openTable reads up to the header. LeanCloud's own CSV format has a row of types above it.
+func (f *File) openTable(text io.Reader) (*table, error) {
+	r := bufio.NewReaderSize(text, bufferSize)
+	head, _ := r.Peek(bufferSize) // an error comes again
+	delimiter, found := findDelimiter(head)
+	t := &table{csvReader: &csvReader{r: r, delimiter: delimiter}, types: f.source.set.columns(f.entry.Class)}
+	maps.Copy(t.types, f.entry.inferred)
+	if f.entry.join != nil {
+		t.names = []string{"owningId", "relatedId"} // LeanCloud's format for relations has no header
+		t.types["owningId"], t.types["relatedId"] = column{Type: typeString}, column{Type: typeString}
+	}
+	if !found && f.entry.join == nil && len(strings.TrimSpace(string(head))) > 0 {
+		return nil, headerError{errors.New("it has no header row with a column objectId: export the rows with objectId, createdAt and updatedAt")}
+	}
+	for above := new(record); found; t.titles++ {
+		rec, err := t.next()
+		if err != nil {
+			return nil, err
+		}
+		if len(rec.cells) > 1 && isHeader(rec) {
+			return t, t.readHeader(rec, above)
+		}
+		above = rec
+	}
+	return t, nil
+}
+
+func (t *table) readHeader(header, above *record) error {
+	const maxColumns = 4096
+	if len(header.cells) > maxColumns {
+		return headerError{fmt.Errorf("its header has more than %d cells: remove the empty columns", maxColumns)}
+	}
+	t.names = nil
+	t.padded = !slices.ContainsFunc(header.cells[1:], func(cell string) bool { return !strings.HasPrefix(cell, " ") })
+	for _, cell := range header.cells {
+		name := t.canonicalName(strings.TrimSpace(cell))
+		switch {
+		case name != "" && slices.Contains(t.names, name):
+			return headerError{fmt.Errorf("its header has the column %.100s twice: remove or rename one", name)}
+		case name != "" && !columnName.MatchString(name):
+			return headerError{fmt.Errorf("its header has %.100q, but a column's name has only letters, digits and _: rename it", name)}
+		}
+		t.names = append(t.names, name)
+	}
+	t.readTypes(above)
+	return nil
+}
+
+// readTypes reads the record above the header if it is a row of types, and not a title.
+func (t *table) readTypes(above *record) {
+	declared := map[string]column{}
+	for i, name := range t.names {
+		if name == "" {
+			continue
+		}
+		if i >= len(above.cells) {
+			return
+		}
+		if declared[name] = parseTypeName(above.cells[i]); declared[name].Type == "" {
+			return
+		}
+	}
+	t.titles--
+	maps.DeleteFunc(declared, func(name string, _ column) bool { return builtinColumns[""][name] != "" })
+	maps.Copy(t.types, declared)
+}
+
+// canonicalName undoes a change of case in the name of a known column.
+func (t *table) canonicalName(name string) string {
+	if t.types[name].Type != "" {
+		return name
+	}
+	for _, known := range slices.Sorted(maps.Keys(t.types)) {
+		if strings.EqualFold(known, name) {
+			return known
+		}
+	}
+	return name
+}
+
+// parseTypeName reads a cell of the row of types.
+func parseTypeName(cell string) column {
+	name, class, _ := strings.Cut(strings.TrimSpace(cell), ":")
+	switch name = strings.ToLower(name); name {
+	case "int", "long", "double", "float":
+		return column{Type: typeNumber}
+	case "bool":
+		return column{Type: typeBoolean}
+	}
+	for _, known := range []string{
+		typeString, typeNumber, typeBoolean, typeDate, typeArray, typeObject, typeACL, typePointer, typeFile, typeGeoPoint, typeRelation, typeBytes, typeAny,
+	} {
+		if strings.ToLower(known) == name {
+			return column{Type: known, Class: class}
+		}
+	}
+	return column{}
+}
+
+// each visits the records below the header, without repetitions of the header.
+func (t *table) each(visit func(*record) error) error {
+	for {
+		rec, err := t.next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if slices.EqualFunc(rec.cells, t.names, func(cell, name string) bool { return strings.EqualFold(strings.Trim(cell, " \ufeff"), name) }) {
+			continue
+		}
+		if err := visit(rec); err != nil {
+			return err
+		}
+	}
+}
+
+// tableRows reads a CSV file as JSON objects.
+func (f *File) tableRows(text io.Reader, visit func(*Line) error) error {
+	t, err := f.openTable(text)
+	if _, ok := errors.AsType[headerError](err); ok { // the file has changed since the survey
+		return visit(&Line{Number: 1, Err: err})
+	}
+	if err != nil {
+		return err
+	}
+	return t.each(func(rec *record) error {
+		l := &Line{Number: rec.line, Err: rec.err}
+		if l.Err == nil {
+			l.Text, l.Err = t.row(rec.cells, l)
+		}
+		return visit(l)
+	})
+}
+
+// row converts a record. An empty cell is a column that the object does not have.
+func (t *table) row(cells []string, l *Line) ([]byte, error) {
+	r := &row{}
+	for i, cell := range cells {
+		if i >= len(t.names) || t.names[i] == "" {
+			if strings.TrimSpace(cell) != "" {
+				return nil, fmt.Errorf("its cell %d has no column in the header: name the column, or put a value that has %q into quotes", i+1, t.delimiter)
+			}
+			continue
+		}
+		value, err := t.cellValue(t.names[i], cell, l)
+		if err != nil {
+			return nil, t.samples.first(t.names[i], quote(cell), err)
+		}
+		if value != nil {
+			r.members = append(r.members, member{t.names[i], value})
+		}
+	}
+	missing := t.names[min(len(cells), len(t.names)):]
+	switch {
+	case slices.Contains(missing, "ACL"): // without it, the object would be open to all
+		return nil, errors.New("it ends before the column ACL: the row is cut off, or needs a delimiter for each empty cell")
+	case slices.ContainsFunc(missing, func(name string) bool { return name != "" }):
+		l.warn("it has fewer cells than the header: the last columns are left empty")
+	}
+	return r.encode(), nil
+}
+
+// surveyTable checks that each column with a value has a type, and looks for secrets.
+func (f *File) surveyTable(found secrets) error {
+	r, err := f.open()
+	if err != nil {
+		return nil //nolint:nilerr // reading the rows reports it
+	}
+	text, _ := f.decode(r)
+	t, err := f.openTable(text)
+	guesses := map[string]string{}
+	if err == nil {
+		err = t.each(func(rec *record) error {
+			t.surveyRecord(rec, found, guesses)
+			return nil
+		})
+		if t.titles > 0 {
+			f.entry.note("not read: %s above the header", plural.Of(t.titles, "row", "rows"))
+		}
+	}
+	if _, ok := errors.AsType[headerError](err); ok {
+		f.entry.skip(true, "%v", err)
+		return nil
+	}
+	if len(found) == 0 || f.entry.origin >= fromKnownName || f.source.set.options.InferTypes { // else its class is the first thing to ask
+		f.entry.inferTypes(guesses, f.source.set.options.InferTypes)
+	}
+	if damaged(err) {
+		return nil
+	}
+	return err
+}
+
+func (t *table) surveyRecord(rec *record, found secrets, guesses map[string]string) {
+	if rec.err != nil {
+		return
+	}
+	found.inRow(func(name string) string {
+		if i := slices.Index(t.names, name); i >= 0 && i < len(rec.cells) {
+			return rec.cells[i]
+		}
+		return ""
+	})
+	for i, cell := range rec.cells[:min(len(rec.cells), len(t.names))] {
+		name := t.names[i]
+		if name == "" || cell == "" || t.types[name].Type != "" || guesses[name] == typeString {
+			continue
+		}
+		guess := guessType(cell)
+		if guesses[name] != "" && guesses[name] != guess {
+			guess = typeString
+		}
+		guesses[name] = guess
+	}
+}
+
+// inferTypes adopts guessed types only if a person has allowed it. A wrong one may stay,
+// since a later import merges rows with the same updatedAt and does not replace them.
+func (e *Entry) inferTypes(guesses map[string]string, allowed bool) {
+	var list []string
+	for _, name := range slices.Sorted(maps.Keys(guesses)) {
+		list = append(list, name+" as "+guesses[name])
+		e.inferred = put(e.inferred, name, column{Type: guesses[name]})
+	}
+	switch {
+	case len(list) == 0:
+	case allowed:
+		e.note("types are inferred from the values: %s", strings.Join(list, ", "))
+	default:
+		e.skip(true, "CSV has no types, and no source has a schema with these columns of %s: name the schema export too, "+
+			"add a row of types above the header, or add --infer-types to read %s", e.Class, strings.Join(list, ", "))
+	}
+}

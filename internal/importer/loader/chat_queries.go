@@ -1,0 +1,179 @@
+package loader
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/internal/scatter"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// query asks the shard of a conversation or user.
+func (t *taking) query(ctx context.Context, root string, q *ask.Imports) (*ask.ImportsAnswer, error) {
+	a, err := t.host.Ask(ctx, t.app, "", root, &ask.Request{AppRequest: ask.AppRequest{Imports: q}})
+	if err != nil {
+		return nil, err
+	}
+	return a.Imports, nil
+}
+
+// mergeState reads a conversation, with all members of its base or only with the first page.
+func (t *taking) mergeState(ctx context.Context, id wire.ConversationID, allMembers bool) (*state.MergeState, error) {
+	q := &ask.Imports{State: &ask.ImportCursor{Conversation: id}}
+	a, err := t.query(ctx, string(id), q)
+	if err != nil {
+		return nil, err
+	}
+	here := a.State
+	for allMembers && a.State.More {
+		q.State.After = here.Members[len(here.Members)-1]
+		if a, err = t.query(ctx, string(id), q); err != nil {
+			return nil, err
+		}
+		here.Members, here.Quiet = append(here.Members, a.State.Members...), append(here.Quiet, a.State.Quiet...)
+		here.QuietHere = append(here.QuietHere, a.State.QuietHere...)
+	}
+	return here, nil
+}
+
+// changeOrPreview applies a command. With compare, it returns what the preview says of it instead.
+// A refusal is returned as an error.
+func (t *taking) changeOrPreview(ctx context.Context, c kernel.Command, preview *ask.Imports, compare bool) (kernel.Result, error) {
+	if !compare {
+		return t.commit(ctx, c)
+	}
+	a, err := t.query(ctx, c.Subject().Root, preview)
+	if err != nil {
+		return kernel.Result{}, err
+	}
+	return a.Preview, errorOf(&a.Preview)
+}
+
+// commit applies a command, and returns a refusal as an error.
+func (t *taking) commit(ctx context.Context, c kernel.Command) (kernel.Result, error) {
+	if err := t.makeUndoable(ctx, c); err != nil {
+		return kernel.Result{}, err
+	}
+	result, err := t.change(ctx, c)
+	return result, cmp.Or(err, errorOf(&result))
+}
+
+func errorOf(r *kernel.Result) error {
+	if r.Refusal == kernel.None {
+		return nil
+	}
+	return &kernel.RefusedError{Refusal: r.Refusal, Text: r.Text}
+}
+
+// refusalOf returns None for nil and for failures.
+func refusalOf(err error) kernel.Refusal {
+	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
+		return refused.Refusal
+	}
+	return kernel.None
+}
+
+// notTaken records why an item was refused, or that it must be sent again.
+func (t *taking) notTaken(item int, err error) {
+	refused, ok := errors.AsType[*kernel.RefusedError](err)
+	if !ok || refused.Refusal == kernel.Conflict {
+		t.failed(err, item)
+		return
+	}
+	t.remark(item, false, "%s", reason(&kernel.Result{Refusal: refused.Refusal, Text: refused.Text}))
+}
+
+// mergeAttempts bounds how often one batch repeats a merge that concurrent changes have made stale.
+const mergeAttempts = 4
+
+func retryStale(attempt func() error) (err error) {
+	for range mergeAttempts {
+		if err = attempt(); refusalOf(err) != kernel.Conflict {
+			break
+		}
+	}
+	return err
+}
+
+// grouping makes groups of ids that fit one query.
+func (t *taking) grouping() scatter.Grouping {
+	shards, ok := t.host.(scatter.Divider)
+	if !ok {
+		shards = unknownShards{}
+	}
+	return scatter.Grouping{Shards: shards, App: t.app, Size: ask.MaxCandidates, Parallel: sideBySide}
+}
+
+// unknownShards gives each id its own query, for a Host that does not know which ids share a shard.
+type unknownShards struct{}
+
+func (unknownShards) Divide(_ wire.AppID, roots []string) [][]string {
+	return slices.Collect(slices.Chunk(roots, 1))
+}
+
+// userSet is a set of users.
+type userSet map[wire.UserID]bool
+
+func (s userSet) has(u wire.UserID) bool { return s[u] }
+
+func (s userSet) add(users ...wire.UserID) {
+	for _, u := range users {
+		s[u] = true
+	}
+}
+
+// erased returns those of the users who were erased here. An erasure also removes a user from every
+// merge base, so without this check the source would seem to have added them.
+func (t *taking) erased(ctx context.Context, users userSet) (userSet, error) {
+	ids := slices.DeleteFunc(slices.Collect(maps.Keys(users)), func(u wire.UserID) bool { return u == "" })
+	found, err := scatter.Collect(ctx, t.grouping(), ids, func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
+		switch a, err := t.query(ctx, string(group[0]), &ask.Imports{Erased: group}); {
+		case err == nil:
+			return a.Erased, nil
+		case unfit(err) && len(group) == 1: // a single invalid id is refused again with its line
+			return nil, nil
+		default:
+			return nil, err
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	erased := userSet{}
+	erased.add(found...)
+	return erased, nil
+}
+
+// skipErased reports whether an item is left out because its user was erased, or because the query
+// for that has failed. It records which.
+func (t *taking) skipErased(item int, erased bool, err error) bool {
+	if err != nil {
+		t.failed(err, item)
+	} else if erased {
+		t.remark(item, false, DeletedHere)
+	}
+	return erased || err != nil
+}
+
+// importOrigin returns what is stored about the origin of a batch's items.
+func importOrigin(b *Batch) state.ImportOrigin {
+	return state.ImportOrigin{App: b.Origin.App, Loose: b.Origin.Loose, Seen: b.Origin.Taken}
+}
+
+// mergeOp returns what a batch of list lines does to their sets.
+func mergeOp(b *Batch) state.MergeOp {
+	switch b.Op {
+	case OpRetract:
+		return state.MergeRetract
+	case OpAdopt:
+		return state.MergeAdopt
+	default:
+		return state.MergeAdd
+	}
+}

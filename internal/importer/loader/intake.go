@@ -1,0 +1,335 @@
+package loader
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/failfast"
+	"github.com/quorate/quorate/internal/loss"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// The parts that can be taken.
+const (
+	Conversations = "conversations" // objects of the class _Conversation
+	Subscribers   = "subscribers"   // of services: {"conversation","item":{"subscriber","timestamp"}}
+	Roles         = "roles"         // objects of the class _ConversationMemberInfo, or {"conversation","item"} with them
+	Muted         = "muted"         // {"conversation","item"}: who may not speak
+	Blocked       = "blocked"       // the same: who is kept out
+	Blocking      = "blocking"      // {"client","item"}: a conversation that the user does not want to be added to
+	Messages      = "messages"      // items of /1.2/rtm/messages
+	Threads       = "threads"       // {"conversation","client","item"}: what a user sees of a service, newest first; or objects of the class _SysMessage
+	Unread        = "unread"        // {"conversation","client","item":{"count"}}: how many messages a member has not read
+	Objects       = "objects"       // objects of the class that the batch names
+	RoleMembers   = "role-members"  // {"role","relation","item"}: users and roles in a _Role
+	Relations     = "relations"     // {"class","objectId","key","item":{"objectId","className"}}: a member of an object's relation
+	Files         = "files"         // {"objectId","size"}: says of which files the content is missing, and takes nothing
+)
+
+// The limits of a batch. In a large one more messages of each conversation come together,
+// and one command has room for many.
+const (
+	MaxItems = 10_000
+	MaxBytes = 4 << 20
+)
+
+// Batch is lines of one part, in the order in which they are to be taken.
+type Batch struct {
+	Part  string            `json:"part"`
+	Class string            `json:"class,omitempty"` // of objects
+	Items []json.RawMessage `json:"items"`
+
+	// Compare changes nothing: what would be added or changed is counted so, with a
+	// remark.
+	Compare bool `json:"compare,omitempty"`
+
+	// Known are the items that an earlier import has taken. Their objects are repaired if they
+	// exist, but one that was deleted here is not created again.
+	Known []int `json:"known,omitempty"`
+
+	Op     Op     `json:"op,omitempty"`
+	After  string `json:"after,omitempty"` // of OpList: Answer.Next of the page before
+	Origin Origin `json:"origin,omitzero"`
+
+	// Import is the id under which deletions and overwrites are recorded, or the one that OpUndo undoes.
+	// [Take] records nothing without one, and must not get one below [UndoLevel].
+	Import int64 `json:"import,omitempty"`
+	// Source names the import in the list of imports.
+	Source string `json:"source,omitempty"`
+
+	// Superseded are the objects or conversations that a later fetch may lack. They can complete what
+	// is here. One that is missing and was last updated before Origin.Proven is not created.
+	Superseded []int `json:"superseded,omitempty"`
+
+	// Restore also imports objects, and members of roles and relations, that were deleted since an earlier import.
+	Restore bool `json:"restore,omitempty"`
+	// Existing is a hint that most objects are stored already.
+	Existing bool `json:"existing,omitempty"`
+
+	// Keep is the least kind of change that OpGuarded must not make. See [Answer.Losses].
+	Keep loss.Kind `json:"keep,omitempty"`
+	// Tally is what OpTally stores. The node sets a missing Since.
+	Tally loss.Tally `json:"tally,omitzero"`
+}
+
+// UsesSettings tells whether the app's settings decide what the batch stores: the URLs of files,
+// and the rules of new conversations.
+func (b *Batch) UsesSettings() bool {
+	return b.Op == OpFileURLs || len(b.Items) > 0 && (b.Part == Conversations || b.Part == Objects && b.Class == files.Class)
+}
+
+// Encode returns the batch as JSON. Its items are taken as they are, which json.Marshal would
+// read once more.
+func (b *Batch) Encode() ([]byte, error) {
+	empty := *b
+	empty.Items = []json.RawMessage{}
+	text, err := json.Marshal(&empty)
+	if err != nil {
+		return nil, err
+	}
+	at := bytes.Index(text, []byte(`"items":[]`)) + len(`"items":`)
+	head, tail, size := text[:at], text[at+2:], len(text)
+	for _, item := range b.Items {
+		size += len(item) + 1
+	}
+	all := append(append(make([]byte, 0, size), head...), '[')
+	for i, item := range b.Items {
+		if i > 0 {
+			all = append(all, ',')
+		}
+		all = append(all, item...)
+	}
+	return append(append(all, ']'), tail...), nil
+}
+
+// Answer says what came of a batch.
+type Answer struct {
+	Added   int      `json:"added"`
+	There   int      `json:"there"`             // it was there, and nothing new was said of it
+	Changed int      `json:"changed"`           // it was there, and is as the batch says now
+	Remarks []Remark `json:"remarks,omitempty"` // by item
+
+	// Again are the items whose shards could not answer now: they are to be brought again.
+	Again []int `json:"again,omitempty"`
+
+	// Place is another one once something that was taken may be lost.
+	Place string `json:"place,omitempty"`
+
+	// Revision is that of the node's import rules: see [Revision].
+	Revision int `json:"revision,omitempty"`
+
+	Entries []Entry  `json:"entries,omitempty"` // of OpList
+	Next    string   `json:"next,omitempty"`    // of OpList: the cursor of the next page; empty after the last
+	Deleted []Remark `json:"deleted,omitempty"` // of OpRetract: what was removed
+
+	Conflicts []Conflict `json:"conflicts,omitempty"`
+
+	Import  int64    `json:"import,omitempty"`  // the id for an import that begins now; 0 below [UndoLevel]
+	Imports []Import `json:"imports,omitempty"` // of OpImports
+
+	Watermark Watermark `json:"watermark,omitzero"` // of OpWatermark, afterwards
+
+	// In a comparison of objects, Changes name what an import would change, and Edits what was changed here and stays.
+	Changes []Remark `json:"changes,omitempty"`
+	Edits   []Remark `json:"edits,omitempty"`
+
+	Indexes IndexStatus `json:"indexes,omitzero"`
+
+	// Restrictions are the app's settings, as NAME=VALUE, that keep users out of imported conversations.
+	Restrictions []string `json:"restrictions,omitempty"`
+
+	// FileHosts are the hosts in file URLs that the cluster does not serve: of OpFileURLs, and of new or changed rows of _File.
+	FileHosts []string `json:"fileHosts,omitempty"`
+	// FileSettings changes whenever the settings that OpFileURLs applies do.
+	FileSettings string `json:"fileSettings,omitempty"`
+
+	Guards  bool       `json:"guards,omitempty"`  // the node knows OpGuarded and OpTally
+	Losses  []Loss     `json:"losses,omitempty"`  // of OpGuarded
+	Tally   loss.Tally `json:"tally,omitzero"`    // of OpTally, afterwards
+	Expired int        `json:"expired,omitempty"` // of OpRetract: see [Origin.Expires]
+
+	Protects bool `json:"protects,omitempty"` // the node knows OpProtected
+}
+
+// Revision grows when nodes take more of a line than before, so that such lines are sent again.
+// Nodes that answer without one have revision 1.
+const Revision = 2
+
+// MergeRevision follows Revision. Nodes that have it merge three ways, and know every [Op].
+const MergeRevision = 3
+
+// Remark is about one item of a batch.
+type Remark struct {
+	Item  int    `json:"item"` // its place in the batch, from 0 on
+	Taken bool   `json:"taken,omitempty"`
+	Text  string `json:"text"` // why it was not taken or, if it was, what was not
+}
+
+// Host brings commands and questions to their shards.
+type Host interface {
+	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
+	// Millis is the wall time in milliseconds since 1970.
+	Millis() int64
+	Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error)
+	// Objects are those of all apps.
+	Objects() data.Store
+}
+
+// ErrBatch is the cause when a batch is not one.
+var ErrBatch = errors.New("intake: want a part that can be taken, and up to 10,000 items")
+
+// Take takes a batch into an app.
+func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, error) {
+	if len(b.Items) > MaxItems {
+		return nil, fmt.Errorf("%w: there are %d", ErrBatch, len(b.Items))
+	}
+	set := appsettings.Parse(app.Settings)
+	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, importID: b.Import}
+	t.listing.source = fmt.Sprintf("%.200s", cmp.Or(b.Source, b.Origin.App))
+	defer t.countImport(ctx, b)
+	if set.Allow.Roles {
+		t.rules = state.RulesRoles
+	}
+	if ctx = data.Importing(ctx); b.Part == Indexes {
+		return t.indexes(ctx, b)
+	}
+	if b.Op == OpFileURLs {
+		return &t.answer, (&objects{t, host.Objects()}).fileURLs(ctx, b)
+	}
+	if !slices.Contains([]string{Conversations, Subscribers, Roles, Muted, Blocked, Blocking, Messages, Threads, Unread, Objects, RoleMembers, Relations, Schemas, Files}, b.Part) {
+		return nil, fmt.Errorf("%w: the part is %q", ErrBatch, b.Part)
+	}
+	t.protect = b.Op == OpProtected
+	if t.guarded, t.keep = slices.Contains([]Op{OpGuarded, OpProtected}, b.Op), b.Keep; b.Op == "" || t.guarded || b.Op == OpAdopt && Adopts(b.Part) {
+		t.items(ctx, b)
+		t.markRevivable(ctx, b)
+	} else if err := t.useLedger(ctx, b); err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(t.answer.Remarks, func(a, b Remark) int { return a.Item - b.Item })
+	slices.Sort(t.answer.Again)
+	t.answer.Again = slices.Compact(t.answer.Again)
+	return &t.answer, nil
+}
+
+// items imports or compares the lines of a batch.
+func (t *taking) items(ctx context.Context, b *Batch) {
+	switch b.Part {
+	case Conversations:
+		t.conversations(ctx, b)
+	case Threads:
+		t.threads(ctx, b.Items, b.Compare)
+	case Blocking:
+		t.blocking(ctx, b)
+	case Objects:
+		(&objects{t, t.host.Objects()}).take(ctx, b)
+	case RoleMembers:
+		(&objects{t, t.host.Objects()}).roleMembers(ctx, b)
+	case Relations:
+		(&objects{t, t.host.Objects()}).relations(ctx, b)
+	case Schemas:
+		(&objects{t, t.host.Objects()}).schemas(ctx, b)
+	case Files:
+		(&objects{t, t.host.Objects()}).files(ctx, b.Items)
+	case Messages:
+		t.messages(ctx, b)
+	default:
+		t.users(ctx, b)
+	}
+}
+
+// taking is a batch that is being taken.
+type taking struct {
+	host  Host
+	app   wire.AppID
+	rules state.Rules // of new conversations
+	kept  appsettings.FileSettings
+
+	guarded bool
+	protect bool // see [OpProtected]
+	keep    loss.Kind
+
+	importID int64 // see [Batch.Import]
+	listing  listing
+
+	mu     sync.Mutex
+	answer Answer
+}
+
+func (t *taking) remark(item int, taken bool, format string, args ...any) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.answer.Remarks = append(t.answer.Remarks, Remark{Item: item, Taken: taken, Text: fmt.Sprintf(format, args...)})
+}
+
+// count adds to what came of the batch.
+func (t *taking) count(added, there, changed int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.answer.Added, t.answer.There, t.answer.Changed = t.answer.Added+added, t.answer.There+there, t.answer.Changed+changed
+}
+
+func newToken() kernel.Token { return kernel.Token{Random: rand.Text()} }
+
+const (
+	sideBySide = 256 // commands under way for one batch
+	firstPause = 50 * time.Millisecond
+	mostPause  = time.Second
+)
+
+// change has a command carried out, and tries again while its shard cannot. Its token
+// gives it the first answer, if that was lost on the way. An error may be [unfit].
+func (t *taking) change(ctx context.Context, c kernel.Command) (kernel.Result, error) {
+	h := kernel.Header{App: t.app, Token: newToken()}
+	retry := backoff.Policy{First: firstPause, Max: mostPause}
+	for pause := retry.First; ; pause = retry.Next(pause) {
+		result, err := t.host.Change(ctx, h, c)
+		busy := result.Refusal == kernel.Backlogged
+		if err == nil && !busy {
+			return result, nil
+		}
+		if unfit(err) || errors.Is(err, failfast.ErrIsolated) {
+			return result, err
+		}
+		if busy {
+			err = errors.New("too much waits to be told to members")
+		}
+		if clock.Sleep(ctx, pause) != nil {
+			return result, err
+		}
+	}
+}
+
+// unfit tells whether an error would come again: something in a command or question is
+// what no node takes.
+func unfit(err error) bool { return err != nil && wire.CodeOf(err) == wire.CodeInvalid }
+
+// failed notes items that could not be done: now or, if they are unfit, ever.
+func (t *taking) failed(err error, items ...int) {
+	if unfit(err) {
+		for _, i := range items {
+			t.remark(i, false, "%v", err)
+		}
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.answer.Again = append(t.answer.Again, items...)
+}

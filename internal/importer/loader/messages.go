@@ -1,0 +1,353 @@
+package loader
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/internal/scatter"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/jsontext"
+)
+
+// item is a message as the REST API lists it.
+type item struct {
+	ID           string   `json:"msg-id"`
+	Conversation string   `json:"conv-id"`
+	To           string   `json:"to"` // the conversation, where conv-id is an internal key; or a service
+	From         string   `json:"from"`
+	Timestamp    int64    `json:"timestamp"`
+	Original     int64    `json:"original-timestamp"` // of what was brought in late where it comes from
+	Data         *string  `json:"data"`
+	Binary       bool     `json:"bin"`
+	PatchedAt    int64    `json:"patch-timestamp"`
+	Recalled     bool     `json:"recall"`
+	MentionAll   bool     `json:"mention-all"`
+	Mentions     []string `json:"mention-client-ids"`
+}
+
+// earliest is a time before all messages, in milliseconds since 1970. What is below it
+// counts something else.
+const earliest = 100_000_000_000
+
+// line is a message of a batch.
+type line struct {
+	item         int
+	conversation wire.ConversationID
+	to           wire.ConversationID // if it is not the same
+	ofService    bool                // it is to a service, and may be for one user alone
+	threadUser   wire.UserID         // of a line of [Threads]
+	note         string              // what of it is not imported
+	message      state.ImportedMessage
+}
+
+// readMessage reads a message.
+func readMessage(text []byte) (line, error) {
+	var m item
+	if !m.read(text) {
+		m = item{}
+		loose := struct {
+			*item
+
+			Data json.RawMessage `json:"data"`
+		}{item: &m}
+		if err := json.Unmarshal(text, &loose); err != nil {
+			return line{}, fmt.Errorf("it is no message: %w", err)
+		}
+		m.Data = dataOf(loose.Data)
+	}
+	return m.line()
+}
+
+// dataOf reads the content of a message, which some tools write as JSON instead of a string
+// that holds JSON. It returns nil if there is none.
+func dataOf(value json.RawMessage) *string {
+	if value == nil || string(value) == "null" {
+		return nil
+	}
+	var text string
+	if json.Unmarshal(value, &text) != nil {
+		text = string(value)
+	}
+	return &text
+}
+
+// read reads a message as nearly all are, in a third of the time that json.Unmarshal takes. It
+// returns false for one that is written in another way, and may have read a part of it then.
+func (m *item) read(text []byte) bool {
+	for name, value := range jsontext.Members(text) {
+		ok := true
+		switch string(name) {
+		case "msg-id":
+			m.ID, ok = jsontext.Text(value)
+		case "conv-id":
+			m.Conversation, ok = jsontext.Text(value)
+		case "to":
+			m.To, ok = jsontext.Text(value)
+		case "from":
+			m.From, ok = jsontext.Text(value)
+		case "data":
+			m.Data = new(string)
+			*m.Data, ok = jsontext.Text(value)
+		case "timestamp":
+			ok = json.Unmarshal(value, &m.Timestamp) == nil
+		case "original-timestamp":
+			ok = json.Unmarshal(value, &m.Original) == nil
+		case "bin":
+			m.Binary = string(value) == "true"
+			ok = m.Binary || string(value) == "false"
+		case "is-conv", "is-room", "from-ip", "ack-at":
+		default:
+			return false
+		}
+		if !ok {
+			return false
+		}
+	}
+	return m.ID != ""
+}
+
+func (m *item) line() (line, error) {
+	id, _ := leandoc.StoredID(m.Conversation)
+	l := line{conversation: id, message: state.ImportedMessage{
+		ID: wire.MessageID(m.ID), From: wire.UserID(m.From), Timestamp: cmp.Or(m.Original, m.Timestamp), Edited: m.PatchedAt,
+		Recalled: m.Recalled, MentionAll: m.MentionAll,
+	}}
+	if m.To != m.Conversation && wire.ValidID(m.To) == nil {
+		l.to, _ = leandoc.StoredID(m.To)
+	}
+	if err := wire.ValidID(m.ID); err != nil {
+		return l, fmt.Errorf("its msg-id %w", err)
+	}
+	if err := wire.ValidID(m.From); err != nil && m.From != "" {
+		return l, fmt.Errorf("its sender %w", err)
+	}
+	if l.message.Timestamp < earliest {
+		return l, fmt.Errorf("its timestamp is %d, which is not in milliseconds since 1970", l.message.Timestamp)
+	}
+	for _, u := range m.Mentions {
+		if wire.ValidID(u) == nil && len(l.message.Mentions) < state.MaxMentions {
+			l.message.Mentions = append(l.message.Mentions, wire.UserID(u))
+		}
+	}
+	if len(l.message.Mentions) < len(m.Mentions) {
+		l.note = fmt.Sprintf("some of its mentions are not imported: a message has at most %d, each a valid id", state.MaxMentions)
+	}
+	return l, l.body(m)
+}
+
+// body reads what the message says.
+func (l *line) body(m *item) error {
+	if m.Data == nil && !m.Recalled {
+		return errors.New("it has no data")
+	}
+	if m.Data != nil {
+		l.message.Body = []byte(*m.Data)
+	}
+	if m.Binary && m.Data != nil {
+		var err error
+		if l.message.Body, err = base64.StdEncoding.DecodeString(*m.Data); err != nil {
+			return errors.New("it is binary, and its data is no base64")
+		}
+		l.message.ContentType = ask.BinaryContent
+	}
+	if bytes.Contains(l.message.Body, []byte("-127")) { // the type of a recalled one, which is seldom there
+		kind, ok := ask.TypeOf(l.message.Body)
+		l.message.Recalled = l.message.Recalled || ok && kind == ask.Recalled
+	}
+	if l.message.Recalled {
+		l.message.Body, l.message.ContentType, l.message.Edited = nil, "", max(l.message.Edited, l.message.Timestamp)
+	}
+	if size := len(l.message.Body); size > wire.MaxBodyBytes {
+		return fmt.Errorf("it has %d bytes, and a message here has at most %d", size, wire.MaxBodyBytes)
+	}
+	return nil
+}
+
+// messages takes messages. Those of one conversation come one after another, and those
+// of several side by side.
+func (t *taking) messages(ctx context.Context, b *Batch) {
+	take := t.history
+	if b.Compare {
+		take = t.compareHistory
+	}
+	all := t.byConversation(ctx, b.Items)
+	tasks.ForEach(len(all), sideBySide, func(i int) { take(ctx, all[i]) })
+}
+
+// withoutErased drops the messages and the mentions of users who were erased here.
+func (t *taking) withoutErased(ctx context.Context, lines []line) []line {
+	users := userSet{}
+	for i := range lines {
+		users.add(lines[i].message.From, lines[i].threadUser)
+		users.add(lines[i].message.Mentions...)
+	}
+	erased, err := t.erased(ctx, users)
+	if err == nil && len(erased) == 0 {
+		return lines
+	}
+	for i := range lines {
+		m := &lines[i].message
+		m.Mentions = slices.DeleteFunc(m.Mentions, erased.has)
+	}
+	return slices.DeleteFunc(lines, func(l line) bool { return t.skipErased(l.item, erased[l.message.From] || erased[l.threadUser], err) })
+}
+
+// byConversation reads messages, and leaves those of each conversation in their order.
+func (t *taking) byConversation(ctx context.Context, items []json.RawMessage) (all [][]line) {
+	lines := make([]line, 0, len(items))
+	for i, text := range items {
+		l, err := readMessage(text)
+		if bad := wire.ValidID(string(l.conversation)); err == nil && bad != nil {
+			err = fmt.Errorf("its conv-id %w", bad)
+		}
+		if err != nil {
+			t.remark(i, false, "%v", err)
+			continue
+		}
+		l.item = i
+		lines = append(lines, l)
+	}
+	place := map[wire.ConversationID]int{}
+	for _, l := range t.address(ctx, t.withoutErased(ctx, lines)) {
+		at, ok := place[l.conversation]
+		if !ok {
+			at = len(all)
+			place[l.conversation], all = at, append(all, nil)
+		}
+		all[at] = append(all[at], l)
+	}
+	return all
+}
+
+// address finds the conversation of messages whose to is not their conv-id. LeanCloud may list an
+// internal key as conv-id, and the conversation as to. If to is a service, the message may be for
+// one user alone, so it never goes into the log that all subscribers read.
+func (t *taking) address(ctx context.Context, lines []line) []line {
+	ids := map[string]bool{}
+	for i := range lines {
+		if to := lines[i].to; to != "" {
+			ids[string(to)] = true
+		}
+	}
+	if len(ids) == 0 {
+		return lines
+	}
+	presets, err := t.presets(ctx, slices.Collect(maps.Keys(ids)))
+	if err != nil { // sending only the others could change the order in a conversation
+		t.failed(err, itemsOf(lines)...)
+		return nil
+	}
+	for i := range lines {
+		l := &lines[i]
+		switch preset, here := presets[l.to]; {
+		case !here: // then conv-id may still be one
+		case preset == state.PresetSystem:
+			l.ofService = true
+		default:
+			l.conversation = l.to
+		}
+	}
+	return lines
+}
+
+// presets returns the kinds of those conversations that are here.
+func (t *taking) presets(ctx context.Context, ids []string) (map[wire.ConversationID]state.Preset, error) {
+	conversations := make([]wire.ConversationID, len(ids))
+	for i, id := range ids {
+		conversations[i] = wire.ConversationID(id)
+	}
+	kinds, err := scatter.Collect(ctx, t.grouping(), conversations, func(ctx context.Context, group []wire.ConversationID) ([]ask.Kind, error) {
+		a, err := t.host.Ask(ctx, t.app, "", string(group[0]), &ask.Request{Kinds: &ask.Kinds{Of: group}})
+		if err != nil {
+			return nil, err
+		}
+		return a.Kinds.Kinds, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	presets := map[wire.ConversationID]state.Preset{}
+	for _, k := range kinds {
+		presets[k.Conversation] = k.Preset
+	}
+	return presets, nil
+}
+
+// commandBytes is about how much one command brings in.
+const commandBytes = 64 << 10
+
+// history takes messages of one conversation, up to the first that cannot be taken now.
+func (t *taking) history(ctx context.Context, lines []line) {
+	lines = t.allowedMessages(ctx, lines)
+	for most := state.MaxImported; len(lines) > 0; {
+		c := &state.ImportMessages{Conversation: lines[0].conversation}
+		for size := 0; len(c.Messages) < min(len(lines), most) && size < commandBytes; {
+			m := lines[len(c.Messages)].message
+			size += m.Size()
+			c.Messages = append(c.Messages, m)
+		}
+		n := len(c.Messages)
+		result, err := t.importMessages(ctx, c)
+		switch {
+		case err == nil:
+			t.came(lines[:n], &result)
+			most = min(2*most, state.MaxImported)
+		case !unfit(err):
+			t.failed(err, itemsOf(lines)...)
+			return
+		case n > 1: // the others are taken
+			most = n / 2
+			continue
+		default:
+			t.failed(err, lines[0].item)
+		}
+		lines = lines[n:]
+	}
+}
+
+func itemsOf(lines []line) []int {
+	items := make([]int, len(lines))
+	for i := range lines {
+		items[i] = lines[i].item
+	}
+	return items
+}
+
+// came counts what came of a command.
+func (t *taking) came(lines []line, result *kernel.Result) {
+	if result.Refusal != kernel.None {
+		for _, l := range lines {
+			text := reason(result)
+			if result.Refusal == kernel.NotFound && l.ofService {
+				text = OfThread
+			}
+			t.remark(l.item, false, "%s", text)
+		}
+		return
+	}
+	now := t.host.Millis()
+	for i := range lines {
+		if l := &lines[i]; l.note != "" {
+			t.remark(l.item, true, "%s", l.note)
+		} else if max(l.message.Timestamp, l.message.Edited) > now {
+			t.remark(l.item, true, "its time is in the future and is set to that of the import")
+		}
+	}
+	counts := map[state.Import]int{}
+	for _, one := range result.Data {
+		counts[state.Import(one)]++
+	}
+	t.count(counts[state.ImportAdded], counts[state.ImportThere], counts[state.ImportChanged])
+}

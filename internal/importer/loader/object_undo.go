@@ -1,0 +1,184 @@
+package loader
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/merge"
+	"github.com/quorate/quorate/internal/importer/undo"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/shard/jsonop"
+)
+
+// record makes a change after storing what undoes it.
+func (t *objects) record(ctx context.Context, r *undo.Record, change func() error) error {
+	if t.importID == 0 {
+		return change()
+	}
+	if err := t.listImport(ctx); err != nil {
+		return err
+	}
+	return t.journal().Write(ctx, t.importID, r, change)
+}
+
+// recordSave is record for a save.
+func (t *objects) recordSave(ctx context.Context, kind undo.Kind, lost merge.Values, s *data.Save) error {
+	save := func() error {
+		_, err := t.store.Save(ctx, s)
+		return err
+	}
+	if len(lost) == 0 {
+		return save()
+	}
+	return t.record(ctx, &undo.Record{Kind: kind, Class: s.Class, ID: s.ID, Snapshot: merge.Snapshot{Columns: lost, Version: s.If}}, save)
+}
+
+// run returns what makes an importer record its changes.
+func (t *objects) run() merge.Run {
+	if t.importID == 0 {
+		return merge.Run{}
+	}
+	return merge.Run{ID: t.importID, Shared: t.importID%sharedImportMillis == 0, Journal: t.recordObject}
+}
+
+func (t *objects) recordObject(ctx context.Context, o *data.Object, s *merge.Snapshot, change func() error) error {
+	if o.Class == classes.RoleClass && s.Proven != 0 {
+		if err := t.recordMembers(ctx, o.ID); err != nil {
+			return err
+		}
+	}
+	err := t.record(ctx, undo.Of(o, s), change)
+	if err == nil && s.Proven == 0 {
+		t.listing.overwritten.Add(1)
+	}
+	return err
+}
+
+// reversal is what came of an undo record.
+type reversal struct {
+	restored []string // for people
+	kept     []merge.Kept
+}
+
+// reverters undo the kinds of records. Each is called again after data.ErrCondition.
+var reverters = map[undo.Kind]func(t *objects, ctx context.Context, at data.Place, r *undo.Record, dryRun bool) (reversal, error){ //nolint:gochecknoglobals // a table
+	undo.Object:    (*objects).revertObject,
+	undo.Relations: (*objects).revertRelations,
+	undo.Role:      (*objects).revertMembership,
+	undo.Rules:     (*objects).revertRules,
+}
+
+// undoPage undoes a page of the records about objects.
+func (t *objects) undoPage(ctx context.Context, b *Batch) error {
+	page, next, err := t.journal().Page(ctx, b.Import, b.After)
+	errs := make([]error, len(page))
+	tasks.ForEach(len(page), sideBySide, func(i int) {
+		for _, r := range page[i] {
+			if errs[i] == nil {
+				errs[i] = t.undoRecord(ctx, r, b.Compare)
+			}
+		}
+	})
+	t.answer.Next = next
+	return cmp.Or(err, cmp.Or(errs...))
+}
+
+func (t *objects) undoRecord(ctx context.Context, r *undo.Record, dryRun bool) error {
+	result, err := t.revert(ctx, r, dryRun)
+	if err != nil {
+		return fmt.Errorf("restore %w", named(r.Class, r.ID, err))
+	}
+	for _, k := range result.kept {
+		t.conflict(0, Conflict{Class: r.Class, ID: r.ID, Column: k.Column, Here: k.Here, Source: k.Before}, k.Why)
+	}
+	t.mu.Lock()
+	for _, text := range result.restored {
+		t.answer.Changed++
+		t.answer.Changes = append(t.answer.Changes, Remark{Taken: true, Text: fmt.Sprintf("%.400s", text)})
+	}
+	t.mu.Unlock()
+	if r.Class == classes.RoleClass && !dryRun {
+		err = classes.NewRoster(t.store).Changed(ctx, t.app)
+	}
+	if err != nil || dryRun {
+		return err
+	}
+	return t.journal().Settle(ctx, r, result.kept)
+}
+
+// revert turns the errors that a retry would get again into conflicts.
+func (t *objects) revert(ctx context.Context, r *undo.Record, dryRun bool) (result reversal, err error) {
+	at, revert := data.Place{App: t.app, Class: r.Class, ID: r.ID}, reverters[r.Kind]
+	if revert == nil {
+		return result, fmt.Errorf("%w: its undo record is of the unknown kind %q", data.ErrInvalid, r.Kind)
+	}
+	for again := true; again; again = errors.Is(err, data.ErrCondition) {
+		result, err = revert(t, ctx, at, r, dryRun)
+	}
+	if errors.Is(err, data.ErrNotFound) {
+		err = merge.WhyMissing(ctx, t.store, at)
+	}
+	if errors.Is(err, data.ErrTaken) {
+		err = fmt.Errorf("%w now: change it there, and undo again", err)
+	}
+	if undo.Refused(err) || errors.Is(err, merge.ErrDeletedHere) || errors.Is(err, merge.ErrDeletedLater) {
+		return reversal{kept: []merge.Kept{{Why: err.Error()}}}, nil
+	}
+	return result, err
+}
+
+func (t *objects) revertObject(ctx context.Context, at data.Place, r *undo.Record, dryRun bool) (reversal, error) {
+	rules, err := t.rulesOf(ctx, &Batch{Class: r.Class, Compare: true})
+	if err = cmp.Or(err, t.journal().CheckLatest(ctx, r)); err != nil {
+		return reversal{}, err
+	}
+	reverted, err := (&merge.Importer{Store: t.store, Rules: rules, DryRun: dryRun}).Revert(ctx, at, &r.Snapshot)
+	if err != nil {
+		return reversal{}, err
+	}
+	result := reversal{kept: reverted.Kept}
+	if name := r.Class + " " + r.ID; reverted.Created {
+		result.restored = []string{name}
+	} else if len(reverted.Columns) > 0 {
+		result.restored = []string{name + ": " + strings.Join(reverted.Columns, ", ")}
+	}
+	if !dryRun {
+		err = t.reconnect(ctx, at, r, reverted)
+	}
+	if err == nil && r.Proven != 0 && !reverted.Created && r.Pending == nil && merge.Reimported(reverted.Object, &r.Snapshot) {
+		err = t.revertLocalMembers(ctx, at, r, dryRun, &result)
+	}
+	return result, err
+}
+
+// reconnect updates what depends on a restored object, also if an interrupted undo has restored it.
+func (t *objects) reconnect(ctx context.Context, at data.Place, r *undo.Record, reverted *merge.Reversal) error {
+	_, retained := r.Content()
+	switch from, _ := merge.ProvenanceOf(reverted.Object); {
+	case retained && reverted.Object.Columns[files.ColumnContent] == nil: // its row was imported again without it
+		_, err := t.store.Save(ctx, &data.Save{
+			Place: at, By: data.Asker{Node: true}, If: reverted.Object.Version, Updated: reverted.Object.Updated,
+			Changes: []data.Change{{Path: files.ColumnContent, Op: jsonop.Set, Value: r.Columns[files.ColumnContent]}},
+			Secrets: object{files.SecretBucketSum: jsonOf(r.Secrets[files.SecretBucketSum])},
+		})
+		return err
+	case r.Class == classes.InstallationClass:
+		return classes.NewDevices(t.store).Note(ctx, t.app, reverted.Object)
+	case r.Class == people.Class && slices.Contains(reverted.Columns, columnSession):
+		return t.signOut(ctx, r.ID)
+	case from.Restored && reverted.Object.Columns[data.ColumnRoles] != nil: // the source lacks its memberships too
+		return classes.NewRoster(t.store).Merge(ctx, at, false, func(m *classes.Memberships) {
+			m.Imported = slices.DeleteFunc(m.Imported, func(id string) bool { return slices.Contains(m.Held, id) })
+		})
+	default:
+		return nil
+	}
+}

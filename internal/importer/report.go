@@ -1,0 +1,233 @@
+package importer
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
+)
+
+// Report says what came of all that is behind some paths.
+type Report struct {
+	Mode  Mode             `json:"mode,omitempty"`
+	Paths []string         `json:"paths"`
+	App   string           `json:"app,omitempty"` // where it was fetched
+	Parts map[string]*Part `json:"parts"`
+
+	Skipped []Skipped `json:"skipped,omitempty"` // every file that was not read
+	Notes   []Note    `json:"notes,omitempty"`
+	Indexes []Index   `json:"indexes,omitempty"` // that classes had at LeanCloud; only unique ones are imported
+
+	Unique IndexReport `json:"unique,omitzero"` // of the cluster, after the import
+
+	Unserved []Unserved `json:"unserved,omitempty"` // features that the data shows, ordered by class
+
+	Gaps []Gap `json:"gaps,omitempty"` // what no source has
+
+	// FileHosts are up to 20 hosts that the URLs of imported files lead to, and that the cluster does not serve.
+	FileHosts []string `json:"fileHosts,omitempty"`
+
+	Conflicts     []loader.Conflict `json:"conflicts,omitempty"` // the first 1,000
+	ConflictCount int64             `json:"conflictCount,omitempty"`
+
+	// Unproven are the fetched files that delete nothing, although the cluster has rows of theirs. Notes say why.
+	Unproven []string `json:"unproven,omitempty"`
+	// Outdated means that the cluster has imported a later fetch, whose changes and deletions stay.
+	Outdated bool `json:"outdated,omitempty"`
+
+	Deleted List `json:"deleted,omitzero"` // in the source; an import deletes them here
+	// Where nothing is changed: the objects that an import would change, and those that were changed here, with their columns.
+	Changes List `json:"changes,omitzero"`
+	Edits   List `json:"edits,omitzero"`
+
+	Kept       List  `json:"kept,omitzero"`        // rows that are not overwritten: they await confirmation, or the import only adds
+	Lockouts   List  `json:"lockouts,omitzero"`    // classes whose new rules need [Options.ConfirmRules]
+	NotDeleted int64 `json:"notDeleted,omitempty"` // deletions that [Options.AddOnly] has skipped
+	Expired    int64 `json:"expired,omitempty"`    // idle conversations and installations that the source has removed, and that stay
+
+	// Widenings are the rules and ACLs that would grant more access. They wait until a loss is confirmed.
+	// The rules of an older fetch than the last imported need [Options.ConfirmRules].
+	Widenings List `json:"widenings,omitzero"`
+
+	// Withheld are the imported conversations that a source cluster no longer exports. They stay, and are not updated.
+	Withheld List `json:"withheld,omitzero"`
+}
+
+// Skipped is a file or directory that was not read.
+type Skipped struct {
+	File   string `json:"file"`
+	Reason string `json:"reason"`
+	Data   bool   `json:"data,omitempty"` // it looks like data, so the import is not complete
+}
+
+// Note says how a whole file was read, where that is not obvious.
+type Note struct {
+	File string `json:"file"`
+	Text string `json:"text"`
+}
+
+// Index is an index that a class had at LeanCloud.
+type Index struct {
+	Class string `json:"class"`
+	source.Index
+
+	// Unenforced marks a unique index whose constraint does not hold here.
+	Unenforced bool `json:"unenforced,omitempty"`
+}
+
+// Part says what came of one file or, of files/, of all that are there.
+type Part struct {
+	State State  `json:"state"`
+	Class string `json:"class,omitempty"` // into which its objects go
+	Files int    `json:"files"`
+	Bytes int64  `json:"bytes"`
+	Lines int64  `json:"lines"` // that were read or, of what is not taken, that are there
+
+	// What came of them or, where nothing is changed, what would.
+	Added   int64 `json:"added"`
+	There   int64 `json:"there"`   // they were there, as they are here
+	Changed int64 `json:"changed"` // they were there, as something else
+	Gone    int64 `json:"gone"`    // they were deleted, or are about something that was
+	Left    int64 `json:"left"`    // they were not taken
+
+	// Rows that are in the cluster and not in the file.
+	Deleted     int64 `json:"deleted,omitempty"`     // in the source
+	Unconfirmed int64 `json:"unconfirmed,omitempty"` // deletions and overwrites that need confirmation
+	OnlyHere    int64 `json:"onlyHere,omitempty"`    // they were created here
+
+	// Before are those of them that an earlier run has taken. They were not sent again.
+	Before int64 `json:"before,omitempty"`
+
+	// Reasons are why lines were left, or not taken whole: the first ones of each.
+	Reasons []Reason `json:"reasons,omitempty"`
+
+	mu     sync.Mutex
+	unkept int64 // remarks whose reasons had no room
+
+	lockout atomic.Bool // some of its rules or ACLs await confirmation
+}
+
+// State is what came of a part.
+type State string
+
+// The states of a part.
+const (
+	Taken   State = "complete"      // all that was there is in the cluster or, in a dry run, would be
+	Some    State = "some left"     // the reasons say why
+	Partial State = "partial"       // the run ended before: the same command goes on
+	Read    State = "only read"     // nothing is changed, and this is not compared: its lines can be read
+	NotYet  State = "not yet taken" // this version takes no such thing; the directory keeps it
+	Beside  State = "not needed"    // it says of other parts what these say themselves
+)
+
+// Reason is why lines were not taken, or not whole.
+type Reason struct {
+	Text  string `json:"text"`
+	Taken bool   `json:"taken,omitempty"` // but for what the text says
+	Gone  bool   `json:"gone,omitempty"`  // with its conversation or membership: nothing is to be done
+	Count int64  `json:"count"`
+	Line  int64  `json:"line"` // the first one
+}
+
+// Remark is about one line.
+type Remark struct {
+	File  string `json:"file"`
+	Line  int64  `json:"line"`
+	Taken bool   `json:"taken,omitempty"` // but for what the text says
+	Gone  bool   `json:"gone,omitempty"`  // with its conversation or membership: nothing is to be done
+	Text  string `json:"text"`
+
+	Conflict *loader.Conflict `json:"conflict,omitempty"`
+}
+
+// before counts lines from a first one on that were taken by an earlier run. Some are gone.
+func (p *Part) before(lines, gone int, first int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.Before, p.There = p.Before+int64(lines), p.There+int64(lines-gone)
+	if p.Gone += int64(gone); gone > 0 {
+		p.reason(Reason{Text: loader.Ended, Gone: true, Count: int64(gone), Line: first})
+	}
+}
+
+// mostReasons is how many different reasons a part keeps.
+const mostReasons = 100
+
+func (p *Part) remark(r Remark) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case r.Gone:
+		p.Gone++
+	case !r.Taken:
+		p.Left++
+	}
+	p.reason(Reason{Text: r.Text, Taken: r.Taken, Gone: r.Gone, Count: 1, Line: r.Line})
+}
+
+func (p *Part) reason(r Reason) {
+	i := slices.IndexFunc(p.Reasons, func(o Reason) bool { return o.Text == r.Text && o.Taken == r.Taken && o.Gone == r.Gone })
+	switch {
+	case i >= 0:
+		p.Reasons[i].Count += r.Count
+		p.Reasons[i].Line = min(p.Reasons[i].Line, r.Line)
+	case len(p.Reasons) < mostReasons:
+		p.Reasons = append(p.Reasons, r)
+	default:
+		p.unkept += r.Count
+	}
+}
+
+func (p *Part) count(a *loader.Answer) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.Added, p.There, p.Changed = p.Added+int64(a.Added), p.There+int64(a.There), p.Changed+int64(a.Changed)
+}
+
+// end says what came of a part whose lines were all read.
+func (p *Part) end(m Mode, name string) {
+	p.State = Taken
+	compared := []string{loader.Conversations, loader.Messages, loader.Threads, loader.Schemas, loader.Files}
+	if m != Take && !slices.Contains(compared, name) && !loader.HasLedger(name) {
+		p.State = Read
+	}
+	if p.Left > 0 || m == Take && p.Unconfirmed > 0 || m != DryRun && p.lockout.Load() || m == Verify && p.Added+p.Changed+p.Deleted > 0 {
+		p.State = Some
+	}
+	slices.SortStableFunc(p.Reasons, func(a, b Reason) int { return int(a.Line - b.Line) })
+	if p.unkept > 0 {
+		p.Reasons = append(p.Reasons, Reason{Text: "other reasons", Count: p.unkept})
+	}
+}
+
+// Before is how many lines were not sent, since an earlier run has taken them.
+func (r *Report) Before() (n int64) {
+	for _, p := range r.Parts {
+		n += p.Before
+	}
+	return n
+}
+
+// Unread is how many files were not read although they look like data.
+func (r *Report) Unread() (n int) {
+	for _, s := range r.Skipped {
+		if s.Data {
+			n++
+		}
+	}
+	return n
+}
+
+// Complete tells whether all data was read, and nothing was left of what can be taken.
+func (r *Report) Complete() bool { return r.Unread() == 0 && r.partsComplete() }
+
+func (r *Report) partsComplete() bool {
+	for _, p := range r.Parts {
+		if !slices.Contains([]State{Taken, Read, NotYet, Beside}, p.State) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,133 @@
+package importer
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/leancloud/source"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/node/classes"
+)
+
+const (
+	// schemasName stands in the report for all schema files. Its lines are classes.
+	schemasName = "schemas"
+
+	maxSchemas = 50 // in a batch: a node imports them one after the other
+)
+
+func (r *run) schemaPart() *Part {
+	if r.report.Parts[schemasName] == nil {
+		r.report.Parts[schemasName] = &Part{State: Partial}
+	}
+	return r.report.Parts[schemasName]
+}
+
+// listSchemas names the indexes in the report.
+func (r *run) listSchemas(schemas []*source.Schema) {
+	for _, s := range schemas {
+		r.schemaPart()
+		listed, _ := indexesOf(s)
+		r.report.Indexes = append(r.report.Indexes, listed...)
+	}
+}
+
+// indexesOf returns the indexes of a class for the report, and those that become rules. The rules are nil
+// if the schema lists no index at all.
+func indexesOf(s *source.Schema) (listed []Index, rules []loader.UniqueIndex) {
+	if len(s.Indexes) > 0 {
+		rules = []loader.UniqueIndex{}
+	}
+	for _, index := range s.Indexes {
+		one := Index{Class: s.Class, Index: index}
+		if index.Unique && !isEnforced(s.Class, index.Columns) {
+			with := append(slices.Clip(rules), loader.UniqueIndex{Columns: index.Columns, Sparse: index.Sparse})
+			if one.Unenforced = index.Partial || loader.CheckIndexes(s.Class, with) != nil; !one.Unenforced {
+				rules = with
+			}
+		}
+		listed = append(listed, one)
+	}
+	return listed, rules
+}
+
+// isEnforced reports whether a node keeps these columns unique without a rule.
+func isEnforced(class string, columns []string) bool {
+	if slices.Contains(columns, "_id") || slices.Contains(columns, "objectId") {
+		return true
+	}
+	if len(columns) != 1 {
+		return false
+	}
+	switch column := columns[0]; class {
+	case "_User":
+		return slices.Contains([]string{"username", "email", "mobilePhoneNumber", "sessionToken"}, column) || strings.HasPrefix(column, "authData.")
+	case "_Conversation":
+		return column == "uniqueId"
+	case "_File": // external files have no key here, so a rule could allow only one of them
+		return column == "key"
+	default:
+		return slices.Contains(classes.Unique(class), column)
+	}
+}
+
+// schemas sends one item for each class. Every run sends them all: the node knows which rules
+// it has imported before, and which were changed here since.
+func (r *run) schemas(ctx context.Context, schemas []*source.Schema) error {
+	part := r.report.Parts[schemasName]
+	if part == nil {
+		return nil
+	}
+	if err := r.sendSchemas(ctx, part, schemas); err != nil {
+		return err
+	}
+	part.end(r.Mode, loader.Schemas)
+	return r.backfillBeforeRows(ctx)
+}
+
+// checkSchemas finds the classes whose rules the cluster would refuse. They get no rows, and so must lose none.
+func (r *run) checkSchemas(ctx context.Context, schemas []*source.Schema) error {
+	return r.trial().sendSchemas(ctx, &Part{}, schemas)
+}
+
+func (r *run) sendSchemas(ctx context.Context, part *Part, schemas []*source.Schema) error {
+	s := &sender{run: r, part: part, name: loader.Schemas, file: schemasName}
+	unremembered := uncached()
+	var batches []*batch
+	for _, schema := range schemas {
+		_, unique := indexesOf(schema)
+		if schema.Columns == nil && schema.Permissions == nil && len(unique) == 0 {
+			continue // it has only indexes for queries
+		}
+		part.Lines++
+		text, err := json.Marshal(struct {
+			*source.Schema
+
+			Exported bool                 `json:"exported,omitempty"`
+			Unique   []loader.UniqueIndex `json:"unique,omitzero"`
+		}{schema, schema.Exported(), unique})
+		if err != nil || len(text) > source.MaxLine {
+			s.remark(schema.Class, Remark{File: s.file, Line: part.Lines, Text: fmt.Sprintf("class %s: its schema is not JSON of at most %d KiB", schema.Class, source.MaxLine>>10)})
+			continue
+		}
+		i := item{text: text, number: part.Lines, key: schema.Class, of: unremembered}
+		if len(batches) == 0 || batches[len(batches)-1].full(&i) {
+			batches = append(batches, &batch{most: maxSchemas})
+		}
+		batches[len(batches)-1].add(i)
+	}
+	for _, b := range batches {
+		err := s.bring(ctx, b)
+		if errors.Is(err, ErrFinal) && strings.Contains(err.Error(), `the part is "schemas"`) {
+			return Final(errors.New("the cluster's version cannot import schemas and permissions, and objects without them could be open to all: upgrade the cluster first"))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

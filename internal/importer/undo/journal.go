@@ -1,0 +1,166 @@
+package undo
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/merge"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// deletionClass has the version in which an import has last deleted an object, under the hash of
+	// its class and id. An older snapshot must not recreate it: that may have a revoked password.
+	deletionClass, columnVersion = "_ImportDeletion", "version"
+
+	pageSize = 500
+)
+
+// Journal holds the records of an app.
+type Journal struct {
+	Store data.Store
+	App   wire.AppID
+}
+
+func (j Journal) place(class, id string) data.Place {
+	return data.Place{App: j.App, Class: class, ID: id}
+}
+
+// Write stores a record of an import, and then calls change. If the store refuses that, the record is dropped.
+func (j Journal) Write(ctx context.Context, id int64, r *Record, change func() error) error {
+	saves := []*data.Save{r.save(j.App, id)}
+	if r.Proven != 0 {
+		saves = append(saves, upsert(j.place(deletionClass, r.hash()), merge.Values{columnVersion: jsonOf(r.Version)}))
+	}
+	if _, ok := r.Content(); ok {
+		saves = append(saves, upsert(j.place(files.RetainedClass, r.ID), merge.Values{files.ColumnContent: r.Columns[files.ColumnContent]}))
+	}
+	for _, s := range saves {
+		if _, err := j.Store.Save(ctx, s); err != nil {
+			return fmt.Errorf("keep the old values for an undo: %w", err)
+		}
+	}
+	err := change()
+	if Refused(err) {
+		return cmp.Or(j.delete(ctx, recordClass, r.Key), err)
+	}
+	return err
+}
+
+// Refused reports whether an error says that the store has not made a change, and will not.
+func Refused(err error) bool {
+	refusals := []error{data.ErrCondition, data.ErrNotFound, data.ErrExists, data.ErrTaken, data.ErrTooLarge, data.ErrInvalid}
+	return slices.ContainsFunc(refusals, func(refusal error) bool { return errors.Is(err, refusal) })
+}
+
+// Content returns the content of the file whose deletion is recorded, if there is one.
+func (r *Record) Content() (files.Content, bool) {
+	content, ok := files.ContentOf(r.Columns[files.ColumnContent])
+	return content, ok && r.Class == files.Class && r.Proven != 0
+}
+
+// Drop deletes a record that is undone or erased, and stops retaining its file's content. It may be gone.
+func (j Journal) Drop(ctx context.Context, r *Record) error {
+	if _, retained := r.Content(); retained {
+		if err := j.delete(ctx, files.RetainedClass, r.ID); err != nil {
+			return err
+		}
+	}
+	return j.delete(ctx, recordClass, r.Key)
+}
+
+// Settle follows the undo of a record, so that a repeated undo cannot revert a later change. What was
+// kept stays in the record, because its conflict may be resolved. One without a column is about all of it.
+func (j Journal) Settle(ctx context.Context, r *Record, kept []merge.Kept) error {
+	if len(kept) == 0 {
+		return j.Drop(ctx, r)
+	}
+	var pending []string
+	for _, k := range kept {
+		pending = append(pending, k.Column)
+	}
+	if slices.Contains(pending, "") || slices.Equal(pending, r.Pending) {
+		return nil
+	}
+	r.Pending = pending
+	_, err := j.Store.Save(ctx, &data.Save{
+		Place: j.place(recordClass, r.Key), By: node(), Secrets: merge.Values{secretRecord: jsonOf(r)},
+		Updated: 1, // which the store raises to its createdAt, so it expires no later
+	})
+	return unlessNotFound(err)
+}
+
+func (j Journal) delete(ctx context.Context, class, id string) error {
+	return unlessNotFound(j.Store.Delete(ctx, j.place(class, id), node(), nil))
+}
+
+func unlessNotFound(err error) error {
+	if errors.Is(err, data.ErrNotFound) {
+		return nil
+	}
+	return err
+}
+
+// CheckLatest fails for the record of a deletion if the object is missing, and was deleted again later.
+func (j Journal) CheckLatest(ctx context.Context, r *Record) error {
+	if r.Proven == 0 {
+		return nil
+	}
+	o, err := j.Store.Get(ctx, j.place(deletionClass, r.hash()), node())
+	if err != nil {
+		return unlessNotFound(err)
+	}
+	var latest uint64
+	if err := json.Unmarshal(o.Columns[columnVersion], &latest); err != nil || latest <= r.Version {
+		return err
+	}
+	if _, err = j.Store.Get(ctx, j.place(r.Class, r.ID), node()); errors.Is(err, data.ErrNotFound) {
+		return merge.WhyMissing(ctx, j.Store, j.place(r.Class, r.ID))
+	}
+	return err
+}
+
+// Page returns some records of an import by object, and the cursor of the next page; "" after the last.
+// The objects of a page can be restored concurrently.
+func (j Journal) Page(ctx context.Context, id int64, after string) (byObject [][]*Record, next string, _ error) {
+	objects, next, err := j.scan(ctx, recordClass, max(after, importKey(id)))
+	if err != nil {
+		return nil, "", err
+	}
+	var last *Record
+	for _, o := range objects {
+		if !strings.HasPrefix(o.ID, importKey(id)) {
+			return byObject, "", nil
+		}
+		r, err := decode(o.ID, o.Columns, o.Secrets[secretRecord])
+		switch {
+		case err != nil:
+			return nil, "", err
+		case last != nil && last.stage() != r.stage():
+			return byObject, last.Key, nil
+		case last == nil || last.Class != r.Class || last.ID != r.ID:
+			byObject = append(byObject, nil)
+		}
+		byObject[len(byObject)-1], last = append(byObject[len(byObject)-1], r), r
+	}
+	return byObject, next, nil
+}
+
+func (j Journal) scan(ctx context.Context, class, after string) (_ []data.Object, next string, _ error) {
+	found, err := j.Store.Find(ctx, &data.Search{App: j.App, Class: class, By: node(), Order: leandoc.ColumnID, After: after, Limit: pageSize, Partial: true})
+	if err != nil {
+		return nil, "", fmt.Errorf("read what imports have changed: %w", err)
+	}
+	if n := len(found.Objects); n == pageSize || found.More && n > 0 {
+		next = found.Objects[n-1].ID
+	}
+	return found.Objects, next, nil
+}
