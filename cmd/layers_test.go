@@ -69,6 +69,7 @@ var layers = map[string]int{
 	"internal/importer/leancloud/withheld":    1,
 	"internal/importer/loader":                14,
 	"internal/importer/merge":                 12,
+	"internal/importer/reader":                4,
 	"internal/importer/undo":                  13,
 	"internal/keyedsem":                       0,
 	"internal/listpage":                       3,
