@@ -9,11 +9,11 @@ import (
 
 const columnACL = document.ColumnACL
 
-// aclIndexes are the columns in which LeanCloud's database repeats who may read and write.
+// aclIndexes maps the columns in which LeanCloud's database duplicates the ACL to the right that each one lists.
 var aclIndexes = map[string]string{"_r": "read", "_w": "write"} //nolint:gochecknoglobals // a table
 
-// readACL leaves the row with a well-formed ACL, or with none if the source states none. What
-// cannot be read grants nothing.
+// readACL normalizes the row's ACL, or leaves the row without one if the source has none. Unreadable parts grant
+// nothing.
 func (r *Row) readACL() {
 	value, indexed := r.Values[columnACL], r.takeIndexes()
 	if text := textOf(value); text != "" && json.Valid([]byte(text)) { // encoded twice
@@ -35,7 +35,7 @@ func (r *Row) readACL() {
 	}
 }
 
-// takeIndexes removes _r and _w and returns the ACL that they amount to, or nil without them.
+// takeIndexes removes the columns _r and _w, and returns the equivalent ACL. It returns nil if both are absent.
 func (r *Row) takeIndexes() (indexed objectacl.ACL) {
 	for column, right := range aclIndexes {
 		value := r.Values[column]
@@ -80,7 +80,7 @@ func (r *Row) wellFormed(entries map[string]json.RawMessage) json.RawMessage {
 	return jsonOf(good)
 }
 
-// intersect keeps the rights that both of two ACLs grant.
+// intersect returns the rights that both ACLs grant.
 func intersect(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 	ofA, ofB := objectacl.Granted(a), objectacl.Granted(b)
 	both := ofA.Intersect(ofB)

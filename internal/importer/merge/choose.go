@@ -10,13 +10,12 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Chooser decides between two different values that rows with the same updatedAt have for a
-// column. The outcome must not depend on the order or grouping of the values. Conflict is false
-// if nothing is lost by the choice.
+// Chooser picks one of two different values that rows with the same updatedAt have in a column. The result must not
+// depend on the order or grouping of the values. The result conflict is false if the choice loses nothing.
 type Chooser func(a, b json.RawMessage) (chosen json.RawMessage, conflict bool)
 
-// Fuller is the default Chooser. Any value beats null and a typed value beats a string, because
-// a source that loses types writes strings. Then the longer JSON wins, and then the greater one.
+// Fuller is the default Chooser. It prefers any value to null. It prefers a typed value to a string, because a source
+// that loses types writes strings. Ties go to the longer JSON, and then to the bytewise greater one.
 func Fuller(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 	a, b = canonical(a), canonical(b)
 	if cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(len(a), len(b)), bytes.Compare(a, b)) < 0 {
@@ -36,7 +35,7 @@ func rank(value json.RawMessage) int {
 	}
 }
 
-// canonical returns a value as the store writes it.
+// canonical returns a value in the encoding that the store uses.
 func canonical(value json.RawMessage) json.RawMessage {
 	decoded, err := jsonop.Decode(value)
 	if err != nil {
@@ -49,19 +48,20 @@ func canonical(value json.RawMessage) json.RawMessage {
 	return text
 }
 
-// Equal tells whether two values are the same JSON. Nil equals only nil.
+// Equal reports whether two values are the same JSON. Nil equals only nil.
 func Equal(a, b json.RawMessage) bool {
 	return bytes.Equal(a, b) || a != nil && b != nil && bytes.Equal(canonical(a), canonical(b))
 }
 
-// equivalent tells whether two values mean the same, such as a pointer and the object included in its place.
+// equivalent reports whether two values have the same meaning, such as a pointer and the embedded object that it
+// points to.
 func equivalent(a, b json.RawMessage) bool {
 	one, _ := jsonop.Decode(a) // both are valid
 	other, _ := jsonop.Decode(b)
 	return reflect.DeepEqual(meaning(one), meaning(other))
 }
 
-// meaning reduces a decoded value, in place, to a form that its spellings share.
+// meaning normalizes a decoded value in place, so that equivalent values become equal.
 func meaning(value any) any {
 	switch v := value.(type) {
 	case json.Number:

@@ -14,10 +14,10 @@ type Conflict struct {
 	Here, Source json.RawMessage // nil: removed
 }
 
-// ConflictKind says how a conflict arose and was resolved. Its numbers are durable.
+// ConflictKind says how a conflict arose and how it was resolved. Its values are stored, and must not change.
 type ConflictKind int
 
-// The kinds of conflicts. From Undecided on, the base is not known.
+// The kinds of conflicts. For Undecided and the later kinds, the base is unknown.
 const (
 	BothChanged    ConflictKind = 0
 	Intersected    ConflictKind = 1
@@ -47,7 +47,7 @@ func (p *plan) report(kind ConflictKind, column string) {
 	})
 }
 
-// bothChanged merges a column that has a new value on each side.
+// bothChanged merges a column that has changed both locally and in the source.
 func (p *plan) bothChanged(column string, from *origin) {
 	here, value := p.here.Values[column], p.row.Values[column]
 	kept, kind, conflict := here, BothChanged, true
@@ -70,14 +70,14 @@ func (p *plan) bothChanged(column string, from *origin) {
 	}
 }
 
-// mergeACL never grants a right that one side has revoked.
+// mergeACL merges two changed ACLs. It never grants a right that either side has revoked.
 func (p *plan) mergeACL() (merged json.RawMessage, conflict bool) {
 	here, value := p.here.Values[columnACL], p.row.Values[columnACL]
 	public := p.record.Base[entryName(columnACL, "*")]
 	switch {
-	case absent(here): // which grants everything
+	case absent(here): // a missing ACL grants everything
 		return value, true
-	case !p.hasEntryBase(columnACL), digestOf(entriesOf(here)["*"]) != public && digestOf(entriesOf(value)["*"]) != public: // each has chosen who keeps access
+	case !p.hasEntryBase(columnACL), digestOf(entriesOf(here)["*"]) != public && digestOf(entriesOf(value)["*"]) != public: // both sides changed public access, and so chose who keeps access
 		return intersect(here, value)
 	}
 	return p.mergeEntries(columnACL, func(here, source json.RawMessage) json.RawMessage {
@@ -90,15 +90,15 @@ func (p *plan) mergeACL() (merged json.RawMessage, conflict bool) {
 	})
 }
 
-// maxEntries is the size above which a keyed column is merged as one value.
+// maxEntries is the number of entries above which a keyed column is merged as a single value.
 const maxEntries = 256
 
 func entriesOf(value json.RawMessage) (entries Values) {
-	_ = json.Unmarshal(value, &entries) // what is no object has none
+	_ = json.Unmarshal(value, &entries) // a value that is not an object has no entries
 	return entries
 }
 
-// entryName is the name of an entry in a base. The key is hashed, because it may be a user's id.
+// entryName returns the name of a keyed column's entry in the base. The key is hashed, because it may be a user ID.
 func entryName(column, key string) string { return column + "." + shortSum([]byte(key)) }
 
 func (p *plan) hasEntryBase(column string) bool {
@@ -106,8 +106,8 @@ func (p *plan) hasEntryBase(column string) bool {
 		slices.ContainsFunc(slices.Collect(maps.Keys(p.record.Base)), func(name string) bool { return strings.HasPrefix(name, column+".") })
 }
 
-// mergeEntries merges a keyed column entry by entry. Resolve decides about an entry that both sides
-// have changed, unless one has removed it: entries grant access, so a removal wins.
+// mergeEntries merges a keyed column entry by entry. It calls resolve for an entry that both sides have changed. If
+// one side has removed the entry, the removal wins, because entries grant access.
 func (p *plan) mergeEntries(column string, resolve func(here, source json.RawMessage) json.RawMessage) (_ json.RawMessage, conflict bool) {
 	here, source, merged := entriesOf(p.here.Values[column]), entriesOf(p.row.Values[column]), Values{}
 	for _, key := range slices.AppendSeq(slices.Collect(maps.Keys(here)), maps.Keys(source)) {

@@ -10,20 +10,20 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// Why the object of a row is not created.
+// The reasons why a row's object is not created.
 var (
 	ErrDeletedHere  = errors.New("the object was deleted here")
 	ErrDeletedThere = errors.New("the object has since been deleted in the source")
 )
 
-// mayCreate returns an error if the row's object, which is missing, must stay deleted.
+// mayCreate returns an error if the row's missing object must stay deleted.
 func (a *attempt) mayCreate(ctx context.Context) error {
 	t, err := tombstoneOf(ctx, a.Store, a.row.Place)
 	switch {
 	case err != nil:
 		return err
 	case a.Restore:
-	case t == nil && a.row.Known: // before deletions left tombstones
+	case t == nil && a.row.Known: // deleted by a release that wrote no tombstones
 		return cmp.Or(a.setTombstone(ctx, a.row.Place, 0, &document.Tombstone{}), ErrDeletedHere)
 	case t != nil && t.Proven == 0:
 		return ErrDeletedHere
@@ -55,14 +55,14 @@ func (m *Importer) setTombstone(ctx context.Context, at data.Place, version uint
 	}
 }
 
-// Retraction is what came of an object that was deleted in the source.
+// Retraction is the outcome for an object that was deleted in the source.
 type Retraction struct {
 	Deleted bool
-	Edited  json.RawMessage // its columns without secrets, if it was changed here
+	Edited  json.RawMessage // the object's columns without secrets, if it was changed locally
 }
 
-// Retract deletes an imported object that a complete fetch of the time proven lacks. One that was
-// changed here stays, unless the rules say DeletionWins.
+// Retract deletes an imported object that is missing from a complete fetch. The parameter proven is the time of that
+// fetch. An object that was changed locally is kept, unless [Rules.DeletionWins] is set.
 func (m *Importer) Retract(ctx context.Context, at data.Place, proven int64) (Retraction, error) {
 	for {
 		o, err := m.Store.Get(ctx, at, node())

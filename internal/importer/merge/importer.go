@@ -15,24 +15,22 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Importer merges rows of one class into a store. Its methods may be called from any goroutine.
+// Importer merges rows of one class into a store. It is safe for concurrent use.
 //
-// It writes an object's base in the same command as its values, and a deletion leaves its tombstone in
-// one command too. A base in the export directory would be wrong after an interrupted import, or on
-// another machine.
+// One command writes both an object's values and its base. Likewise, one command deletes an object and writes its
+// tombstone. A base kept in the export directory would be wrong after an interrupted import, or on another machine.
 //
-// In a conflict the cluster's value stays, because it is the only copy: the source's is still in the
-// directory. "The later one wins" cannot be decided, since neither side records when a single column
-// changed.
+// In a conflict the local value is kept, because it is the only copy. The source's value is still in the export
+// directory. "Last write wins" is not possible, because neither side records when a single column changed.
 type Importer struct {
 	Store  data.Store
-	Millis func() int64 // the time since 1970
+	Millis func() int64 // returns the current time in Unix milliseconds
 	Rules  Rules
 	Run    Run
-	DryRun bool // nothing is written
+	DryRun bool // write nothing
 
-	Restore bool // deleted objects are created again
-	Adopt   bool // the rows are what an earlier release has imported: they only supply missing bases and tombstones
+	Restore bool // create deleted objects again
+	Adopt   bool // an earlier release imported these rows, so only add missing bases and tombstones
 }
 
 // Outcome is what a row did to its object, or would do.
@@ -46,15 +44,15 @@ const (
 	Completed // the row is not newer, but some columns are changed
 )
 
-// Result describes what came of a row.
+// Result describes the effect of importing a row.
 type Result struct {
 	Outcome Outcome
-	Object  *data.Object // afterwards; in a dry run as it is stored, or nil
-	Columns []string     // that are changed or newly in conflict, sorted
-	Notes   []string     // the row's and those of merging it
+	Object  *data.Object // the object afterwards; in a dry run, the stored object or nil
+	Columns []string     // the columns that changed or have a new conflict, sorted
+	Notes   []string     // the row's notes and the merge's
 
-	Replaced  []string // columns that had an imported value, and have another one now
-	Edited    []string // columns that differ from the row because they were changed here
+	Replaced  []string // columns whose imported value was replaced
+	Edited    []string // columns that differ from the row because they were changed locally
 	Conflicts []Conflict
 	Overwrite Overwrite
 }
@@ -69,9 +67,9 @@ func (m *Importer) Import(ctx context.Context, row *Row) (*Result, error) {
 	return (&attempt{Importer: m, row: row}).run(ctx)
 }
 
-// run tries until no other writer interferes.
+// run imports the row, and retries if a concurrent write interferes.
 func (a *attempt) run(ctx context.Context) (*Result, error) {
-	for read := a.DryRun || a.Adopt || a.row.Exists || a.row.Known || a.row.Superseded != 0; ; { // a new row spares the read
+	for read := a.DryRun || a.Adopt || a.row.Exists || a.row.Known || a.row.Superseded != 0; ; { // skip the read if the row is probably new
 		var o *data.Object
 		var result *Result
 		var err error
@@ -85,7 +83,7 @@ func (a *attempt) run(ctx context.Context) (*Result, error) {
 		switch {
 		case errors.Is(err, data.ErrExists), errors.Is(err, data.ErrCondition), errors.Is(err, data.ErrNotFound):
 			read, err = true, ctx.Err()
-		case errors.Is(err, data.ErrTooLarge) && !a.noRecord: // the values matter more
+		case errors.Is(err, data.ErrTooLarge) && !a.noRecord: // store the values without their base
 			a.noRecord, err = true, nil
 		case isTaken:
 			err = a.contest(ctx, taken, o != nil)
@@ -112,8 +110,8 @@ type attempt struct {
 	*Importer
 
 	row      *Row
-	noRecord bool // the object has no room for its base
-	noClaims bool // its unique values are shared, or about to be free
+	noRecord bool // the object is too large to also store its base
+	noClaims bool // do not claim unique values, because they are shared or about to be released
 	contests int
 }
 
@@ -128,7 +126,7 @@ func (a *attempt) try(ctx context.Context, o *data.Object) (*Result, error) {
 	if s.Updated = p.updated; o == nil {
 		s.Created, p.record.Import = a.row.Created, a.Run.ID
 	}
-	if max(a.row.Updated, a.row.Taken) > p.record.Restored { // the source has it again
+	if max(a.row.Updated, a.row.Taken) > p.record.Restored { // the object exists in the source again
 		p.record.Restored = 0
 	}
 	s.Secrets[secretRecord] = jsonOf(p.record)
@@ -155,7 +153,7 @@ func (a *attempt) try(ctx context.Context, o *data.Object) (*Result, error) {
 	return result, err
 }
 
-// isBaseOf reports whether the row is the unrecorded base of an object that has been edited since.
+// isBaseOf reports whether the row is the unrecorded base of an object that was edited after its import.
 func (a *attempt) isBaseOf(o *data.Object) bool {
 	if o == nil {
 		return false
@@ -185,7 +183,8 @@ func (p *plan) result(o *data.Object) *Result {
 	return r
 }
 
-// newSave creates an object, or changes one unless it has changed since it was read.
+// newSave returns a save that creates an object if o is nil. Otherwise the save updates o, and fails if o has changed
+// since it was read.
 func newSave(at data.Place, o *data.Object) *data.Save {
 	s := &data.Save{Place: at, By: node(), Mode: data.Create, Token: kernel.Token{Random: rand.Text()}, Secrets: map[string]json.RawMessage{}}
 	if o != nil {

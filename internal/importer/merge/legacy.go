@@ -5,8 +5,8 @@ import "github.com/quorate/quorate/node/data"
 // unknownBase stands for the digest of an imported value that was not recorded.
 const unknownBase = "?"
 
-// upgrade derives a base for an object that has none. Release 0.3.0 recorded the row's updatedAt and
-// the digests of optional columns, and earlier ones nothing.
+// upgrade derives a base for an object that has none. Release 0.3.0 recorded the row's updatedAt and the digests of
+// optional columns. Earlier releases recorded nothing.
 func (p *plan) upgrade(o *data.Object) {
 	r := &p.record
 	if p.unrecorded = r.Updated == 0; p.unrecorded {
@@ -60,8 +60,8 @@ func (p *plan) upgradeUnrecorded(column string) {
 	}
 }
 
-// adoptBase takes the base of the ordinary columns from the row, if that is the one that was imported.
-// A newer row does not tell which side has changed a column.
+// adoptBase sets the missing base of the ordinary columns from the row, if the row is the one that was imported. If
+// the row is newer, the base becomes unknown, because the row does not show which side changed a column.
 func (p *plan) adoptBase() {
 	if !p.record.NoBase || p.age < 0 {
 		return

@@ -10,10 +10,10 @@ import (
 
 // Overwrite describes the stored values that a row replaces, or would without Row.Keep.
 type Overwrite struct {
-	Kind    loss.Kind // the worst
+	Kind    loss.Kind // the most severe kind among the columns
 	Columns []string
-	Updated int64 // of the row that the values came from
-	Widens  bool  // somebody gains access
+	Updated int64 // the updatedAt of the row that the stored values came from
+	Widens  bool  // the overwrite grants someone more access
 }
 
 // Forbidden reports whether Row.Keep and Row.Protect rule out the overwrite.
@@ -21,15 +21,15 @@ func (o Overwrite) Forbidden(keep loss.Kind, protect bool) bool {
 	return keep.Forbids(o.Kind) || protect && o.Widens
 }
 
-// newPlan merges a row into an object, or into nothing if the object is nil. A forbidden row
-// only fills in what the object has never had, such as the password of a new account. The record
-// keeps its time then, so a later import of the same row still counts as newer.
+// newPlan plans the merge of a row into an object, which is nil if it does not exist yet. If the overwrite is
+// forbidden, the row only fills in values that the object has never had, such as the password of a new account. The
+// record then keeps its time, so a later import of the same row still counts as newer.
 func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
 	full := (&plan{rules: rules, row: row, changes: Values{}}).build(o, now)
 	if !full.overwrite.Forbidden(row.Keep, row.Protect) {
 		return full
 	}
-	if held := full.overwrite; !row.Keep.Forbids(held.Kind) && rules.Widens == nil { // only the ACL's new rights wait
+	if held := full.overwrite; !row.Keep.Forbids(held.Kind) && rules.Widens == nil { // withhold only the ACL's new rights
 		p := &plan{rules: rules, row: row, changes: Values{}, aclLimit: full.changes[columnACL]}
 		held.Columns = []string{columnACL}
 		p.build(o, now).overwrite = held
@@ -48,13 +48,13 @@ func (p *plan) limitACL() {
 	p.set(columnACL, both)
 }
 
-// mayAdd reports whether a plan that only adds merges a column.
+// mayAdd reports whether an add-only plan merges a column.
 func (p *plan) mayAdd(column string) bool {
 	unset := p.here.Values[column] == nil && p.record.Base[column] == ""
 	return p.overwrite.Kind < loss.Erased && p.isOptional(column) && (unset || p.record.Origins[column].Fallback)
 }
 
-// noteOverwrite records that a column gets another value.
+// noteOverwrite records that a column's value is replaced.
 func (p *plan) noteOverwrite(column string, value json.RawMessage) {
 	kind := p.classify(column, value)
 	widens := column == columnACL && kind != loss.None && objectacl.Widens(p.here.Values[column], value)

@@ -11,21 +11,21 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// plan is what one row changes in an object. Making it has no side effects.
+// plan holds the changes that one row makes to an object. Building a plan has no side effects.
 type plan struct {
 	rules *Rules
 	row   *Row
 	here  Stored
 
-	before     origin // the times of the ordinary columns, as they were recorded
-	age        int    // of the row against those: -1 older, 0 the same, 1 newer
-	unrecorded bool   // no record says where the stored values came from
+	before     origin // the recorded times of the ordinary columns, before the merge
+	age        int    // the row's updatedAt compared with before: -1 older, 0 the same, 1 newer
+	unrecorded bool   // the object has no record of where its values came from
 
 	record    record
 	updated   int64    // the object's updatedAt afterwards
 	changes   Values   // nil removes a column
-	edited    []string // columns that differ from the row because they were changed here
-	disputed  []string // columns about which sources disagree, if that was not recorded before
+	edited    []string // columns that differ from the row because they were changed locally
+	disputed  []string // columns on which sources newly disagree
 	conflicts []Conflict
 	notes     []string
 
@@ -63,7 +63,7 @@ func (p *plan) build(o *data.Object, now int64) *plan {
 	return p
 }
 
-// columns returns those of the row, the object and its record, sorted.
+// columns returns the sorted column names of the row, the object and its record.
 func (p *plan) columns() []string {
 	columns := slices.AppendSeq(slices.Collect(maps.Keys(p.row.Values)), maps.Keys(p.here.Values))
 	columns = slices.AppendSeq(slices.AppendSeq(columns, maps.Keys(p.record.Origins)), maps.Keys(p.record.Base))
@@ -71,7 +71,7 @@ func (p *plan) columns() []string {
 	return slices.DeleteFunc(slices.Compact(columns), func(name string) bool { return strings.Contains(name, ".") })
 }
 
-// place compares the times of the row and the record.
+// place compares the row's time with the record's, and advances the record's times if the row is newer.
 func (p *plan) place(o *data.Object, now int64) {
 	r := &p.record
 	p.before, p.updated = origin{Updated: r.Updated, Taken: r.Taken}, o.Updated
@@ -126,7 +126,7 @@ func (p *plan) column(column string) {
 	}
 }
 
-// states tells whether the row says what the value of an optional column is.
+// states reports whether the row specifies the value of an optional column.
 func (p *plan) states(column string) bool {
 	value := p.row.Values[column]
 	return !absent(value) || (value != nil || p.row.Source == Fetched) && slices.Contains(p.rules.Hidden, column) &&
@@ -134,7 +134,7 @@ func (p *plan) states(column string) bool {
 }
 
 func (p *plan) optional(column string, from *origin) {
-	if base := p.record.Base[column]; !from.optional() && base != "" && base != unknownBase { // it was an ordinary one
+	if base := p.record.Base[column]; !from.optional() && base != "" && base != unknownBase { // it used to be an ordinary column
 		from.Updated, from.Taken = p.before.Updated, p.before.Taken
 	}
 	if !p.states(column) {
@@ -156,8 +156,8 @@ func weight(fallback bool) int {
 	return 1
 }
 
-// merge merges one column. Order compares the row's updatedAt with that of the base, which was fetched
-// at taken. It reports whether the row's value is the newer one.
+// merge merges one column, and reports whether the row's value is newer. The parameter order compares the row's
+// updatedAt with the base's, and taken is when the base was fetched.
 func (p *plan) merge(column string, order int, taken int64, from *origin) (newer bool) {
 	edited := p.isEdited(column)
 	if order == 0 {
@@ -171,7 +171,7 @@ func (p *plan) merge(column string, order int, taken int64, from *origin) (newer
 	case p.row.blocked[column]:
 		from.Pending, p.edited = true, append(p.edited, column)
 		p.report(ValueTaken, column)
-	case slices.Contains(p.edited, p.rules.Describes[column]): // the row's is about another value
+	case slices.Contains(p.edited, p.rules.Describes[column]): // the row's value describes a value that was changed locally
 	case edited:
 		p.keepEdit(column, order, from)
 	default:
@@ -181,7 +181,7 @@ func (p *plan) merge(column string, order int, taken int64, from *origin) (newer
 	return order > 0
 }
 
-// isEdited reports whether a column was changed here since its base was imported.
+// isEdited reports whether a column was changed locally since its base was imported.
 func (p *plan) isEdited(column string) bool {
 	here := p.here.Values[column]
 	if _, replaced := p.changes[p.rules.Describes[column]]; replaced || p.here.Reencoded[column] || RelationOf(here) != nil {
@@ -209,7 +209,7 @@ func (p *plan) breakTie(column string, taken int64, edited bool, from *origin) i
 	return cmp.Compare(p.row.Taken, taken)
 }
 
-// follow merges a column that was not changed here.
+// follow merges a column that was not changed locally.
 func (p *plan) follow(column string, order int, from *origin) {
 	here, value := p.here.Values[column], p.row.Values[column]
 	switch {
@@ -224,7 +224,7 @@ func (p *plan) follow(column string, order int, from *origin) {
 	p.setBase(column, value)
 }
 
-// keepEdit merges a column that was changed here.
+// keepEdit merges a column that was changed locally.
 func (p *plan) keepEdit(column string, order int, from *origin) {
 	here, value, base := p.here.Values[column], p.row.Values[column], p.record.Base[column]
 	if digestOf(here) != digestOf(value) {
@@ -245,7 +245,7 @@ func (p *plan) keepEdit(column string, order int, from *origin) {
 	p.setBase(column, value)
 }
 
-// tie chooses between the stored value and the row's, which are of the same time.
+// tie chooses between the stored value and the row's value when both have the same time.
 func (p *plan) tie(column string, from *origin) json.RawMessage {
 	here, value := p.here.Values[column], p.row.Values[column]
 	if Equal(here, value) {

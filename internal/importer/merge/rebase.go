@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Rebase replaces an imported value and its base, as if the source had always had the new value. It is
-// for values that an import derives from the app's settings. The object keeps its updatedAt, and an undo
-// does not revert the change.
+// Rebase replaces an imported value and its base, as if the source had always had the new value. It is for values
+// that an import derives from the app's settings. The object keeps its updatedAt, and an undo does not revert the
+// change.
 //
-// It returns false for a value that was changed here or has no base, and data.ErrCondition if the object
-// has changed since it was read.
+// It returns false if the value was changed locally or has no base. It returns [data.ErrCondition] if the object has
+// changed since it was read.
 func (m *Importer) Rebase(ctx context.Context, at data.Place, o *data.Object, column string, value json.RawMessage) (bool, error) {
 	r := recordOf(o)
 	if base := r.Base[column]; base == "" || base != digestOf(m.Rules.read(o, &Row{}).Values[column]) {

@@ -13,71 +13,73 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// secretRecord is the secret of an object that holds its record.
+// secretRecord is the name of the secret field in which an object stores its record.
 const secretRecord = document.SecretProvenance
 
-// record says where an object's values came from. An object without one was created here, or
-// imported by a release that kept none. The format is durable. Times are milliseconds since 1970.
+// record says where an object's values came from. An object without a record was created locally, or imported by a
+// release that wrote no records. The format is durable. Times are Unix milliseconds.
 type record struct {
-	Updated int64             `json:"at,omitempty"`     // of the rows that the ordinary columns come from; 0: not known
-	Taken   int64             `json:"taken,omitempty"`  // when those rows were fetched; 0: not known
+	Updated int64             `json:"at,omitempty"`     // the updatedAt of the rows that supplied the ordinary columns; 0 if unknown
+	Taken   int64             `json:"taken,omitempty"`  // when those rows were fetched; 0 if unknown
 	Stored  int64             `json:"stored,omitempty"` // the object's updatedAt after the import, if it is not Updated
-	Origins map[string]origin `json:"of,omitempty"`     // of optional columns, and of ordinary ones with a conflict
+	Origins map[string]origin `json:"of,omitempty"`     // for optional columns, and for ordinary columns with a conflict
 
-	// Base has the digest of each imported value, and under "COLUMN.DIGEST" those of the entries of
-	// keyed columns. It is nil in the records of release 0.3.0: see legacy.go.
+	// Base holds the digest of each imported value. The entries of keyed columns also have digests, under
+	// "COLUMN.DIGEST". Base is nil in the records of release 0.3.0: see legacy.go.
 	Base   map[string]string `json:"base,omitzero"`
-	NoBase bool              `json:"noBase,omitempty"` // that of the ordinary columns is not known yet
+	NoBase bool              `json:"noBase,omitempty"` // the base of the ordinary columns is not known yet
 
-	Source SourceKind `json:"source,omitempty"` // the most trusted one that had the object
-	Edited bool       `json:"edited,omitempty"` // here, at Stored or before
+	Source SourceKind `json:"source,omitempty"` // the most trusted source that had the object
+	Edited bool       `json:"edited,omitempty"` // the object was changed locally, at or before Stored
 
 	// These are written from format level 21: see revert.go.
-	Import   int64               `json:"import,omitempty"`   // the id of the one that created the object
+	Import   int64               `json:"import,omitempty"`   // the ID of the import that created the object
 	Restored int64               `json:"restored,omitempty"` // the time of the fetch whose deletion was undone
 	Undone   map[string][]string `json:"undone,omitempty"`   // digests of the source's values that were undone, by column
 }
 
 // origin says where the value of a column came from.
 type origin struct {
-	Updated  int64 `json:"at,omitempty"`       // of its row
-	Taken    int64 `json:"taken,omitempty"`    // when that was fetched
-	Fallback bool  `json:"fallback,omitempty"` // no source stated it
-	Conflict bool  `json:"conflict,omitempty"` // rows of that time disagree about it
+	Updated  int64 `json:"at,omitempty"`       // the updatedAt of the row that supplied the value
+	Taken    int64 `json:"taken,omitempty"`    // when that row was fetched
+	Fallback bool  `json:"fallback,omitempty"` // no source specified the value
+	Conflict bool  `json:"conflict,omitempty"` // rows with that updatedAt disagree on the value
 	Pending  bool  `json:"pending,omitempty"`  // the row's value is not stored, because another object has it
 
-	// Kept is "=" and the digest of the value that stayed here in a conflict, and Why the conflict's kind.
+	// After a conflict, Kept is "=" followed by the digest of the value that was kept, and Why is the kind of
+	// conflict.
 	Kept string       `json:"kept,omitempty"`
 	Why  ConflictKind `json:"why,omitempty"`
 
 	// Only release 0.3.0 wrote these.
 	Sum    string `json:"sum,omitempty"`    // digest of the value
-	Edited bool   `json:"edited,omitempty"` // it was set or removed here, and Sum is of that value
+	Edited bool   `json:"edited,omitempty"` // the value was set or removed locally, and Sum is the digest of the local value
 }
 
-// optional reports whether the origin is that of an optional column.
+// optional reports whether the origin belongs to an optional column.
 func (o origin) optional() bool { return o.Updated != 0 || o.Fallback }
 
-// SourceKind says how surely a row is from the app that is fetched. Its numbers are durable.
+// SourceKind says how certain it is that a row comes from the fetched app. Its values are stored, and must not
+// change.
 type SourceKind int
 
 // The kinds of sources.
 const (
 	Loose    SourceKind = -1 // any other file
-	Exported SourceKind = 0  // by LeanCloud; also assumed of what earlier releases imported
+	Exported SourceKind = 0  // exported by LeanCloud; also assumed for rows that earlier releases imported
 	Fetched  SourceKind = 1
 )
 
 func recordOf(o *data.Object) record {
 	var r record
-	_ = json.Unmarshal(o.Secrets[secretRecord], &r) // it may have none
+	_ = json.Unmarshal(o.Secrets[secretRecord], &r) // the object may have no record
 	if r.Origins == nil {
 		r.Origins = map[string]origin{}
 	}
 	return r
 }
 
-// describes tells whether the object is as the import left it.
+// describes reports whether the object is unchanged since the import.
 func (r *record) describes(o *data.Object) bool {
 	return r.Updated != 0 && o.Updated <= cmp.Or(r.Stored, r.Updated)
 }
@@ -98,13 +100,13 @@ func (r *record) setBase(column string, value json.RawMessage, keyed bool) {
 	}
 }
 
-// Provenance is what others may know of a record.
+// Provenance is the part of an object's record that other packages may read.
 type Provenance struct {
-	Updated int64 // of the latest row
+	Updated int64 // the updatedAt of the latest row
 	Source  SourceKind
-	Legacy  bool // an earlier release has imported it, and this one has not yet
+	Legacy  bool // only an earlier release has imported the object
 
-	Restored bool // its deletion was undone, and the source has not had it since
+	Restored bool // its deletion was undone, and it has not reappeared in the source
 }
 
 // ProvenanceOf returns false for an object without a record.
@@ -113,7 +115,7 @@ func ProvenanceOf(o *data.Object) (Provenance, bool) {
 	return Provenance{Updated: cmp.Or(r.Updated, o.Created), Source: r.Source, Legacy: r.Base == nil, Restored: r.Restored != 0}, o.Secrets[secretRecord] != nil
 }
 
-// digestOf is the same for all spellings of a value, and "" for null or none.
+// digestOf returns a digest that is equal for equivalent values. It returns "" for a null or missing value.
 func digestOf(value json.RawMessage) string {
 	if absent(value) {
 		return ""

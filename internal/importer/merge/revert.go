@@ -13,20 +13,20 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// maxUndone bounds the undone values that a record remembers of one column.
+// maxUndone limits how many undone values a record remembers for one column.
 const maxUndone = 8
 
-// LaterImport is the reason for keeping what another import has changed again.
+// LaterImport is the reason for not reverting a value that a later import has changed.
 const LaterImport = "a later import has changed or deleted it, and must be undone first"
 
-// ErrDeletedLater is why a snapshot is not restored until another import has been undone.
+// ErrDeletedLater means that a snapshot cannot be restored until a later import has been undone.
 var ErrDeletedLater = errors.New(LaterImport)
 
-// Reversal is what came of a [Snapshot].
+// Reversal is the outcome of restoring a [Snapshot].
 type Reversal struct {
-	Object  *data.Object // afterwards; in a dry run as it is stored, or nil
+	Object  *data.Object // the object afterwards; in a dry run, the stored object or nil
 	Created bool
-	Columns []string // that have their old values again
+	Columns []string // the columns that were restored
 	Kept    []Kept
 }
 
@@ -36,9 +36,9 @@ type Kept struct {
 	Here, Before json.RawMessage
 }
 
-// Revert restores what a snapshot has, except for values that have changed since. A repeated call changes nothing.
+// Revert restores a snapshot's values, except those that have changed since. It is idempotent.
 func (m *Importer) Revert(ctx context.Context, at data.Place, s *Snapshot) (*Reversal, error) {
-	taken := map[string]bool{} // columns whose old value another object has
+	taken := map[string]bool{} // columns whose old value now belongs to another object
 	for ctx.Err() == nil {
 		var result *Reversal
 		o, err := m.Store.Get(ctx, at, node())
@@ -56,8 +56,9 @@ func (m *Importer) Revert(ctx context.Context, at data.Place, s *Snapshot) (*Rev
 	return nil, ctx.Err()
 }
 
-// lostValues turns the snapshot of a deletion into that of an overwrite, for an object that exists. If a
-// later import has created it again, it lacks what had been changed here. Otherwise it lacks nothing.
+// lostValues returns the snapshot to restore into an object that exists. It converts the snapshot of a deletion into
+// the snapshot of an overwrite. If a later import has created the object again, the result holds the local changes
+// that the deletion lost. Otherwise it is empty.
 func (r *Rules) lostValues(o *data.Object, s *Snapshot) *Snapshot {
 	if s.Proven == 0 {
 		return s
@@ -90,7 +91,7 @@ func WhyMissing(ctx context.Context, store data.Store, at data.Place) error {
 	return cmp.Or(err, ErrDeletedHere)
 }
 
-// recreate stores a deleted object as it was. A missing tombstone means that an earlier call was interrupted.
+// recreate restores a deleted object. A missing tombstone means that an earlier call was interrupted.
 func (m *Importer) recreate(ctx context.Context, at data.Place, from *Snapshot) (*Reversal, error) {
 	if from.Proven == 0 {
 		return nil, WhyMissing(ctx, m.Store, at)
@@ -154,7 +155,8 @@ func textPaths(path string, value json.RawMessage) (paths []string) {
 	return paths
 }
 
-// revertColumns leaves the object's updatedAt alone, so that it does not count as edited here.
+// revertColumns restores the columns of an object that exists. It keeps the object's updatedAt, so that the object
+// does not count as changed locally.
 func (m *Importer) revertColumns(ctx context.Context, at data.Place, o *data.Object, from *Snapshot, taken map[string]bool) (*Reversal, error) {
 	changes, kept := m.Rules.reversal(o, from, taken)
 	result := &Reversal{Object: o, Columns: slices.Sorted(maps.Keys(changes)), Kept: kept}
@@ -175,7 +177,7 @@ func (m *Importer) revertColumns(ctx context.Context, at data.Place, o *data.Obj
 	return result, err
 }
 
-// reversal decides column by column.
+// reversal decides for each column whether to restore its old value or to keep the current one.
 func (r *Rules) reversal(o *data.Object, from *Snapshot, taken map[string]bool) (changes Values, kept []Kept) {
 	here, base, before := r.read(o, &Row{}), recordOf(o).Base, Values{}
 	maps.Copy(before, from.Columns)
@@ -191,7 +193,7 @@ func (r *Rules) reversal(o *data.Object, from *Snapshot, taken map[string]bool) 
 		case from.Done(column), has(column, digestOf(before[column])):
 			continue
 		case subject != "" && !has(subject, digestOf(before[subject])):
-			continue // it goes with that column
+			continue // it follows the column that it describes
 		case taken[column]:
 			why = "another object has the old value now: change it there, and undo again"
 		case has(column, from.Written[column]):
@@ -206,7 +208,8 @@ func (r *Rules) reversal(o *data.Object, from *Snapshot, taken map[string]bool) 
 	return changes, kept
 }
 
-// revertFlags adds the columns that describe a reverted one: an address must not inherit the verification of another.
+// revertFlags also reverts the columns that describe a reverted column. For example, an email address must not
+// inherit the verified flag of another address.
 func (r *Rules) revertFlags(changes, here, before Values) {
 	for flag, column := range r.Describes {
 		if _, reverted := changes[column]; reverted && !Equal(here[flag], before[flag]) {
@@ -215,7 +218,7 @@ func (r *Rules) revertFlags(changes, here, before Values) {
 	}
 }
 
-// undo gives reverted columns their old base, and remembers which value the source has in them.
+// undo restores the base of the reverted columns, and records the source's values for them as undone.
 func (r *record) undo(reverted Values, from *Snapshot) {
 	if r.Undone == nil {
 		r.Undone = map[string][]string{}
@@ -237,8 +240,9 @@ func (r *record) undo(reverted Values, from *Snapshot) {
 	}
 }
 
-// keepsUndone reports whether the row has a value whose import was undone. The first that was undone is
-// the source's latest, which newer rows repeat. Any other newer value ends the protection.
+// keepsUndone reports whether the row has a value whose import was undone, and which must not be imported again. The
+// value that was undone first is the source's latest, so newer rows repeat it. Any other newer value ends the
+// protection.
 func (p *plan) keepsUndone(column string, order int) bool {
 	undone := p.record.Undone[column]
 	if undone == nil {

@@ -20,25 +20,26 @@ type Row struct {
 	Created, Updated int64 // milliseconds since 1970
 	Values           Values
 
-	// Fallback marks optional columns whose value the source did not state. Any stated value replaces them.
+	// Fallback marks optional columns whose value the source did not specify. Any specified value replaces a
+	// fallback.
 	Fallback map[string]bool
-	// Notes name what was not read exactly as it was written.
+	// Notes describe the values that were not read exactly as written.
 	Notes []string
 
 	Source SourceKind
-	Taken  int64 // when it was fetched; 0: not known
+	Taken  int64 // when the row was fetched; 0 if unknown
 	// Superseded is the time of a later complete fetch that may lack the row. An older row creates no object.
 	Superseded int64
-	// Known means that an earlier release has imported the row, so a missing object was deleted here.
+	// Known means that an earlier release has imported the row, so a missing object was deleted locally.
 	Known bool
 	// Exists is a hint that the object is probably stored.
 	Exists bool
-	// Keep is the least kind of change that the row must not make to stored values.
+	// Keep is the least severe kind of change that the row must not make to stored values.
 	Keep loss.Kind
-	// Protect withholds what widens access to a stored object.
+	// Protect withholds changes that widen access to a stored object.
 	Protect bool
 
-	blocked map[string]bool // columns whose value another object keeps
+	blocked map[string]bool // columns whose unique value belongs to another object
 }
 
 // Note adds to the row's notes.
@@ -57,7 +58,7 @@ func (r *Row) Drop(column, why string) {
 // Reserved is the reason for dropping a column whose name the server uses itself.
 const Reserved = "the name is reserved here"
 
-// ReadRow reads the id, the times and the ACL of a row. The place names its app and class.
+// ReadRow reads the ID, the times and the ACL of a row. The parameter at names its app and class.
 func ReadRow(at data.Place, columns Values) (*Row, error) {
 	r := &Row{Place: at, Values: maps.Clone(columns), Fallback: map[string]bool{}, blocked: map[string]bool{}}
 	if id := columns[leandoc.ColumnID]; id != nil && json.Unmarshal(id, &r.Place.ID) != nil {
@@ -92,7 +93,7 @@ func ReadRow(at data.Place, columns Values) (*Row, error) {
 	return r, nil
 }
 
-// ReadTimes sets Created and Updated from the columns createdAt, which must be there, and updatedAt.
+// ReadTimes sets Created and Updated from the columns createdAt and updatedAt. Only createdAt is required.
 func (r *Row) ReadTimes() error {
 	for _, one := range []struct {
 		column string
@@ -118,7 +119,7 @@ func (r *Row) ReadTimes() error {
 
 func absent(value json.RawMessage) bool { return value == nil || string(value) == "null" }
 
-// textOf returns "" for a value that is no string.
+// textOf returns a JSON string's text, or "" for any other value.
 func textOf(value json.RawMessage) (text string) {
 	if len(value) > 0 && value[0] == '"' {
 		_ = json.Unmarshal(value, &text)
@@ -126,7 +127,7 @@ func textOf(value json.RawMessage) (text string) {
 	return text
 }
 
-// jsonOf encodes a value of a type that always can be encoded.
+// jsonOf encodes a value whose encoding cannot fail.
 func jsonOf(value any) json.RawMessage {
 	text, _ := json.Marshal(value)
 	return text

@@ -12,53 +12,55 @@ import (
 
 // Rules describe what is special about a class. The zero value suits an app's own classes.
 type Rules struct {
-	// Optional are the optional columns beside the ACL and relations.
+	// Optional lists the optional columns, other than the ACL and relations.
 	Optional []string
-	// Hidden are the columns that a source made with the app key lacks. They are optional too, but
-	// null counts as a value of theirs.
+	// Hidden lists the columns that are missing from a source that was made with the app key. They are optional too,
+	// but null counts as a value for them.
 	Hidden []string
 	// Choose replaces [Fuller] for some columns.
 	Choose map[string]Chooser
 	// Defaults returns fallback values of optional columns for a new object.
 	Defaults func() Values
-	// Keyed are the columns beside the ACL that are merged entry by entry.
+	// Keyed lists the columns that are merged entry by entry, other than the ACL.
 	Keyed []string
-	// Describes maps a column to the one whose value it is about, and which sorts before it. Both come from the same side.
+	// Describes maps a column to the column that it describes, which must sort before it. The merge takes both values
+	// from the same side.
 	Describes map[string]string
 	// Secret are the columns whose values no report shows.
 	Secret []string
 	// Obsolete are the columns that an earlier release stored by mistake. They are removed.
 	Obsolete []string
-	// DeletionWins has a deletion in the source also remove an object that was changed here.
+	// DeletionWins makes a deletion in the source also remove an object that was changed locally.
 	DeletionWins bool
-	// Classify replaces [loss.CompareColumn] for a column that gets another value.
+	// Classify replaces [loss.CompareColumn] for a column whose value changes.
 	Classify func(here Values, column string, value json.RawMessage) loss.Kind
-	// Widens reports whether such a change to the object with an id grants more access. By default only the ACL can.
+	// Widens reports whether a column's new value grants more access. If it is nil, only a change of the ACL can.
 	Widens func(id string, here Values, column string, value json.RawMessage) bool
 
-	// Unique maps each column whose value no two objects may share to itself, and each
-	// other unique path to the column that it is derived from; "" if there is none.
+	// Unique returns the column that a unique path belongs to: the path itself for a unique column, or else the
+	// column that the path is derived from. It returns "" for a path that is not unique.
 	Unique func(path string) string
-	// Derived are the columns that Write derives, in which every string is unique.
+	// Derived lists the columns that Write derives. Every string in them is unique.
 	Derived []string
-	// Shared lets an object keep a unique value that another one has. Only the first is found by it.
+	// Shared lets an object keep a unique value that another object has. A lookup by that value finds only the first.
 	Shared bool
 
 	// Read adjusts what is compared with a row, for values that are not stored as columns.
 	Read func(o *data.Object, row *Row, here *Stored)
-	// Write is its counterpart. It adds to the save the changes that it handles, and removes these
-	// from changes. The object is nil if it is new.
+	// Write is the counterpart of Read. It adds the changes that it handles to the save, and removes them from
+	// changes. The object is nil if it is new.
 	Write func(s *data.Save, o *data.Object, changes Values) error
 }
 
-// Stored is an object in the terms of a [Row].
+// Stored is a stored object in a form that can be compared with a [Row].
 type Stored struct {
 	Values   Values
 	Fallback map[string]bool // used only for values that have no record
 
 	// Reencoded marks imported values that the server has since stored in another form.
 	Reencoded map[string]bool
-	// Replaced says whether a value was replaced here, where the object shows that. It is used only without a base.
+	// Replaced says whether a value was replaced locally, for columns where the object shows that. It is used only if
+	// there is no base.
 	Replaced map[string]bool
 }
 
@@ -84,7 +86,7 @@ func (r *Rules) chooser(column string) Chooser {
 	}
 }
 
-// shown returns a value as a report may show it.
+// shown returns a value for a report, with secrets redacted.
 func (r *Rules) shown(column string, value json.RawMessage) json.RawMessage {
 	if value != nil && slices.Contains(r.Secret, column) {
 		return jsonOf("(secret)")

@@ -8,22 +8,23 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Snapshot is what an import removes from one object: all of it, or some values. The format is durable.
+// Snapshot holds what an import removes from one object: either the whole object, or some values. The format is
+// durable.
 type Snapshot struct {
-	Columns Values `json:"-"`                 // may be as large as an object, so the journal stores them apart
-	Secrets Values `json:"secrets,omitempty"` // of an overwrite: the values of [Rules.Secret]
+	Columns Values `json:"-"`                 // may be as large as an object, so the journal stores them separately
+	Secrets Values `json:"secrets,omitempty"` // for an overwrite, the values of [Rules.Secret]
 	Version uint64 `json:"version,omitempty"`
 
-	// A deletion has the object's times, and that of the fetch that lacked it.
+	// For a deletion: the object's times, and the time of the fetch from which it was missing.
 	Created int64 `json:"created,omitempty"`
 	Updated int64 `json:"updated,omitempty"`
 	Proven  int64 `json:"proven,omitempty"`
 
-	// An overwrite has the digests of the new values by column, and the old base of those columns.
+	// For an overwrite: the digests of the new values by column, and the old base of those columns.
 	Written map[string]string `json:"written,omitempty"`
 	Base    map[string]string `json:"base,omitempty"`
 
-	// Pending are the columns that an undo had to keep. The others are done, and must not be reverted twice.
+	// Pending lists the columns that an undo could not revert. The others are done, and must not be reverted twice.
 	Pending []string `json:"pending,omitempty"`
 }
 
@@ -42,7 +43,7 @@ type Run struct {
 	Journal Journal
 }
 
-// remove deletes an object, after the journal has it.
+// remove journals an object, and then deletes it by calling change.
 func (m *Importer) remove(ctx context.Context, o *data.Object, proven int64, change func() error) error {
 	if m.DryRun || m.Run.Journal == nil {
 		return change()
@@ -51,8 +52,8 @@ func (m *Importer) remove(ctx context.Context, o *data.Object, proven int64, cha
 	return m.Run.Journal(ctx, o, s, change)
 }
 
-// overwrite saves an object, after the journal has the values that it replaces. An object that this
-// import has created is an addition, however many of its sources have a row for it.
+// overwrite journals the values that a save replaces, and then saves the object. It journals nothing for an object
+// that this import created, even if several of the import's sources have a row for it.
 func (a *attempt) overwrite(ctx context.Context, s *data.Save, o *data.Object, changes Values, replaced []string) (saved *data.Object, err error) {
 	if a.Run.Journal == nil || len(replaced) == 0 || !a.Run.Shared && recordOf(o).Import == a.Run.ID {
 		return a.Store.Save(ctx, s)
@@ -71,7 +72,7 @@ func (a *attempt) overwrite(ctx context.Context, s *data.Save, o *data.Object, c
 	if len(written) == 0 {
 		return a.Store.Save(ctx, s)
 	}
-	if err := a.checkUnique(ctx, s); err != nil { // such a row comes with every import, and must not list each of them
+	if err := a.checkUnique(ctx, s); err != nil { // every import repeats such a row, and must not be listed as undoable for it
 		return nil, err
 	}
 	err = a.Run.Journal(ctx, o, a.Rules.snapshot(o, written), func() (err error) {
@@ -81,7 +82,8 @@ func (a *attempt) overwrite(ctx context.Context, s *data.Save, o *data.Object, c
 	return saved, err
 }
 
-// snapshot returns the values that an object has in the columns of written, and in those that go with them.
+// snapshot returns an object's values in the columns of written, and in the columns that [Rules.Describes] links to
+// them.
 func (r *Rules) snapshot(o *data.Object, written map[string]string) *Snapshot {
 	s := &Snapshot{Columns: Values{}, Secrets: Values{}, Version: o.Version, Written: written, Base: map[string]string{}}
 	wanted := map[string]bool{}

@@ -8,11 +8,12 @@ import (
 	"time"
 )
 
-// A number in the first range is seconds since 1970, and in the second milliseconds. Both cover 1973 to 5138.
+// A number from minSeconds to minMillis is read as Unix seconds, and one from minMillis to maxMillis as Unix
+// milliseconds. Both ranges cover the years 1973 to 5138.
 const minSeconds, minMillis, maxMillis = 1e8, 1e11, 1e14
 
-// Time reads a column that holds a time, as milliseconds since 1970. A missing or null value
-// is 0. The note is not empty if reading it took an assumption.
+// Time parses a column that holds a time, and returns Unix milliseconds. It returns 0 for a missing or null value.
+// The note describes any assumption that parsing needed.
 func Time(column string, value json.RawMessage) (millis int64, note string, err error) {
 	if absent(value) {
 		return 0, "", nil
@@ -28,7 +29,7 @@ func Time(column string, value json.RawMessage) (millis int64, note string, err 
 			return t.UnixMilli(), fmt.Sprintf("its %s has no time zone and is read as UTC", column), nil
 		}
 	}
-	switch n, _ := strconv.ParseFloat(text, 64); { // 0 if it is no number
+	switch n, _ := strconv.ParseFloat(text, 64); { // 0 if it is not a number
 	case n >= minMillis && n < maxMillis:
 		return int64(n), "", nil
 	case n >= minSeconds && n < minMillis:

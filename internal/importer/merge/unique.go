@@ -12,10 +12,9 @@ import (
 // maxContests bounds how often one row competes for unique values.
 const maxContests = 16
 
-// contest settles who gets a unique value that the row and another object both have. A name or a
-// push token can pass from one object to another between two exports, so the later row gets it.
-// An object that got the value here keeps it. Then a new row is refused, and one whose object exists
-// is merged without that column.
+// contest decides who gets a unique value that both the row and another object have. A name or a push token can pass
+// from one object to another between two exports, so the later row gets it. However, an object that got the value
+// locally keeps it. In that case the row is refused if it is new, and otherwise merged without that column.
 func (a *attempt) contest(ctx context.Context, taken *data.TakenError, exists bool) error {
 	column := a.Rules.unique(taken.Column)
 	if a.contests++; column == "" || a.contests > maxContests {
@@ -48,7 +47,7 @@ func (a *attempt) contest(ctx context.Context, taken *data.TakenError, exists bo
 	return a.release(ctx, holder, column)
 }
 
-// hasImported reports whether an object has the value in a column that it was imported with.
+// hasImported reports whether an object's column still has its imported value.
 func (a *attempt) hasImported(o *data.Object, column string) bool {
 	r := recordOf(o)
 	if r.Base == nil {
@@ -69,7 +68,7 @@ func (a *attempt) holder(ctx context.Context, path, value string) (*data.Object,
 // release removes a column from the object that holds its value, without changing its updatedAt.
 func (a *attempt) release(ctx context.Context, holder *data.Object, column string) error {
 	s := newSave(data.Place{App: a.row.Place.App, Class: a.row.Place.Class, ID: holder.ID}, holder)
-	if r := recordOf(holder); r.Base != nil { // or the removal would count as a change made here
+	if r := recordOf(holder); r.Base != nil { // otherwise the removal would count as a local change
 		r.setBase(column, a.Rules.defaults()[column], a.Rules.keyed(column))
 		s.Secrets[secretRecord] = jsonOf(r)
 	}
@@ -77,7 +76,7 @@ func (a *attempt) release(ctx context.Context, holder *data.Object, column strin
 	if err == nil {
 		_, err = a.overwrite(ctx, s, holder, Values{column: a.Rules.defaults()[column]}, []string{column})
 	}
-	if errors.Is(err, data.ErrCondition) || errors.Is(err, data.ErrNotFound) { // the next try looks again
+	if errors.Is(err, data.ErrCondition) || errors.Is(err, data.ErrNotFound) { // the next attempt reads it again
 		return nil
 	}
 	return err

@@ -1,12 +1,12 @@
-// Package undo stores what imports have deleted or overwritten in objects, and the list of those imports.
+// Package undo stores the objects and values that imports have deleted or overwritten, and the list of those imports.
 //
-// All of it is objects of classes that no client can reach. So replication, splits, backups and the
-// deletion of an app need no code for it.
+// Everything is stored as objects of classes that no client can access. Replication, splits, backups and the deletion
+// of an app therefore need no special code for it.
 //
-// What always holds:
+// The invariants are:
 //
-//   - A [Record] is stored before its change. A crash can leave one whose change never happened, so
-//     whoever undoes it compares it with the object first.
-//   - A record has the columns that say whose data it is, so that an erasure finds it.
-//   - Everything is deleted a [Period] after it was last written.
+//   - A [Record] is stored before its change is made. A crash can leave a record whose change never happened, so an
+//     undo must first compare the record with the object.
+//   - A record includes the columns that identify the data's owner, so that erasing a user finds it.
+//   - Everything is deleted one [Period] after it was last written.
 package undo

@@ -21,7 +21,7 @@ type Import struct {
 	Undone      bool   `json:"undone"`
 }
 
-// Add lists an import, or adds to its counts. It no longer counts as undone.
+// Add adds an import to the list, or increases its counts. It clears the import's Undone flag.
 func (j Journal) Add(ctx context.Context, i Import) error {
 	s := upsert(j.place(importClass, importKey(i.ID)), merge.Values{"id": jsonOf(i.ID), "source": jsonOf(i.Source), "undone": jsonOf(false)})
 	s.Changes = append(s.Changes,
@@ -31,7 +31,8 @@ func (j Journal) Add(ctx context.Context, i Import) error {
 	return err
 }
 
-// MarkUndone notes that an undo has gone through all records of an import, if that is listed.
+// MarkUndone records that an undo has processed all records of an import. It does nothing if the import is not
+// listed.
 func (j Journal) MarkUndone(ctx context.Context, id int64) error {
 	s := upsert(j.place(importClass, importKey(id)), merge.Values{"undone": jsonOf(true)})
 	s.Mode = data.Update
@@ -39,7 +40,7 @@ func (j Journal) MarkUndone(ctx context.Context, id int64) error {
 	return unlessNotFound(err)
 }
 
-// Imports returns a page of the imports that can be undone now, oldest first, and the cursor of the next.
+// Imports returns a page of the imports that can still be undone, oldest first, and the cursor of the next page.
 func (j Journal) Imports(ctx context.Context, now int64, after string) (_ []Import, next string, _ error) {
 	objects, next, err := j.scan(ctx, importClass, max(after, importKey(now-Period.Milliseconds())))
 	all := make([]Import, len(objects))

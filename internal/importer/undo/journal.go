@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	// deletionClass has the version in which an import has last deleted an object, under the hash of
-	// its class and id. An older snapshot must not recreate it: that may have a revoked password.
+	// deletionClass stores the version at which an import last deleted an object, under the hash of the object's
+	// class and ID. An older snapshot must not recreate the object, because it may hold a revoked password.
 	deletionClass, columnVersion = "_ImportDeletion", "version"
 
 	pageSize = 500
@@ -34,7 +34,8 @@ func (j Journal) place(class, id string) data.Place {
 	return data.Place{App: j.App, Class: class, ID: id}
 }
 
-// Write stores a record of an import, and then calls change. If the store refuses that, the record is dropped.
+// Write stores a record of an import, and then calls change. If the store refuses the change, Write deletes the
+// record.
 func (j Journal) Write(ctx context.Context, id int64, r *Record, change func() error) error {
 	saves := []*data.Save{r.save(j.App, id)}
 	if r.Proven != 0 {
@@ -55,7 +56,7 @@ func (j Journal) Write(ctx context.Context, id int64, r *Record, change func() e
 	return err
 }
 
-// Refused reports whether an error says that the store has not made a change, and will not.
+// Refused reports whether an error means that the store definitely rejected a change.
 func Refused(err error) bool {
 	refusals := []error{data.ErrCondition, data.ErrNotFound, data.ErrExists, data.ErrTaken, data.ErrTooLarge, data.ErrInvalid}
 	return slices.ContainsFunc(refusals, func(refusal error) bool { return errors.Is(err, refusal) })
@@ -67,7 +68,7 @@ func (r *Record) Content() (files.Content, bool) {
 	return content, ok && r.Class == files.Class && r.Proven != 0
 }
 
-// Drop deletes a record that is undone or erased, and stops retaining its file's content. It may be gone.
+// Drop deletes a record that was undone or erased, and stops retaining its file's content. It is idempotent.
 func (j Journal) Drop(ctx context.Context, r *Record) error {
 	if _, retained := r.Content(); retained {
 		if err := j.delete(ctx, files.RetainedClass, r.ID); err != nil {
@@ -77,8 +78,9 @@ func (j Journal) Drop(ctx context.Context, r *Record) error {
 	return j.delete(ctx, recordClass, r.Key)
 }
 
-// Settle follows the undo of a record, so that a repeated undo cannot revert a later change. What was
-// kept stays in the record, because its conflict may be resolved. One without a column is about all of it.
+// Settle updates a record after its undo, so that a repeated undo cannot revert a later change. It deletes the record
+// unless some columns were kept. Those stay pending, because their conflicts may be resolved later. An element of
+// kept without a column stands for the whole object.
 func (j Journal) Settle(ctx context.Context, r *Record, kept []merge.Kept) error {
 	if len(kept) == 0 {
 		return j.Drop(ctx, r)
@@ -93,7 +95,7 @@ func (j Journal) Settle(ctx context.Context, r *Record, kept []merge.Kept) error
 	r.Pending = pending
 	_, err := j.Store.Save(ctx, &data.Save{
 		Place: j.place(recordClass, r.Key), By: node(), Secrets: merge.Values{secretRecord: jsonOf(r)},
-		Updated: 1, // which the store raises to its createdAt, so it expires no later
+		Updated: 1, // the store raises this to createdAt, so the update does not delay expiry
 	})
 	return unlessNotFound(err)
 }
@@ -109,7 +111,8 @@ func unlessNotFound(err error) error {
 	return err
 }
 
-// CheckLatest fails for the record of a deletion if the object is missing, and was deleted again later.
+// CheckLatest returns an error if the record is of a deletion, the object is missing, and a later import deleted it
+// again.
 func (j Journal) CheckLatest(ctx context.Context, r *Record) error {
 	if r.Proven == 0 {
 		return nil
@@ -128,8 +131,8 @@ func (j Journal) CheckLatest(ctx context.Context, r *Record) error {
 	return err
 }
 
-// Page returns some records of an import by object, and the cursor of the next page; "" after the last.
-// The objects of a page can be restored concurrently.
+// Page returns a page of an import's records, grouped by object. The cursor of the next page is "" after the last
+// one. The objects of a page can be restored concurrently.
 func (j Journal) Page(ctx context.Context, id int64, after string) (byObject [][]*Record, next string, _ error) {
 	objects, next, err := j.scan(ctx, recordClass, max(after, importKey(id)))
 	if err != nil {

@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	// A record's object has the old columns as its own, so that the largest object fits. The rest is in one secret.
+	// A record is stored as an object that has the old columns as its own columns, so that even the largest object
+	// fits. The other fields are stored in one secret.
 	recordClass, secretRecord = "_ImportUndo", "undo"
 	recordFormat              = 1
 )
@@ -65,7 +66,7 @@ func (r *Record) stage() int {
 	return 0
 }
 
-// save returns what stores the record, and sets its key.
+// save sets the record's key, and returns the save that stores the record.
 func (r *Record) save(app wire.AppID, id int64) *data.Save {
 	r.Format, r.Key = recordFormat, fmt.Sprintf("%s%d%s%016x%.10s", importKey(id), r.stage(), r.hash(), ^r.Version, rand.Text())
 	s := upsert(data.Place{App: app, Class: recordClass, ID: r.Key}, r.Columns)
@@ -82,7 +83,8 @@ func decode(key string, columns merge.Values, secret []byte) (*Record, error) {
 	return r, nil
 }
 
-// Of returns the record for a snapshot of an object. That of an overwrite also gets what names the object's users.
+// Of returns the record for a snapshot of an object. For an overwrite, it adds the values that identify the object's
+// users.
 func Of(o *data.Object, s *merge.Snapshot) *Record {
 	if s.Proven == 0 {
 		owner := map[string]string{files.Class: "metaData", "_Installation": "channels"}[o.Class]
@@ -115,7 +117,8 @@ func (r *Record) PointsTo(user wire.UserID) bool {
 	return user != "" && slices.ContainsFunc(slices.Collect(maps.Values(r.Columns)), func(value json.RawMessage) bool { return userIn(value) == user })
 }
 
-// InRow returns the record of an app that a shard's row holds, or nil. The document is what it has of its object.
+// InRow returns the app's record that a shard's row holds, or nil. The document is the record's copy of the original
+// object.
 func InRow(app wire.AppID, key, value []byte) (*Record, *document.Document) {
 	at, d := document.InRow(key, value, recordClass)
 	if d == nil || at.App != app || len(d.Secrets) != 1 {
@@ -142,7 +145,7 @@ func upsert(at data.Place, columns merge.Values) *data.Save {
 
 func node() data.Asker { return data.Asker{Node: true} }
 
-// jsonOf encodes a value of a type that always can be encoded.
+// jsonOf encodes a value whose encoding cannot fail.
 func jsonOf(value any) json.RawMessage {
 	text, _ := json.Marshal(value)
 	return text
