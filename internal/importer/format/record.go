@@ -1,6 +1,9 @@
 package format
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"fmt"
+)
 
 // Version is the newest version of the format.
 const Version = 1
@@ -61,12 +64,21 @@ type Deletion struct {
 // IsDeleted implements [Record].
 func (d *Deletion) IsDeleted() bool { return d.Deleted }
 
+func (d *Deletion) markDeleted() { d.Deleted = true }
+
 // Header describes a file. It is optional, and comes first.
 type Header struct {
 	Version int    `json:"version" history:"required"` // The version of the format: 1.
 	Source  string `json:"source,omitempty"`           // Where the data comes from, for reports.
 	Time    Time   `json:"time,omitempty"`             // When the data was read from the source.
 	Counted bool   `json:"counted,omitempty"`          // The file closes with an `end` record, and is refused without it.
+}
+
+func (h *Header) check() error {
+	if h.Version < 1 || h.Version > Version {
+		return fmt.Errorf("the file has version %d, and this release reads version %d: upgrade Quorate", h.Version, Version)
+	}
+	return nil
 }
 
 // End closes a file, so that a truncated copy is recognised.
