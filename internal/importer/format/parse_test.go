@@ -2,7 +2,9 @@ package format
 
 import (
 	"bytes"
+	"os"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -126,4 +128,20 @@ func FuzzParse(f *testing.F) {
 			t.Fatalf("%s became %s", first, second)
 		}
 	})
+}
+
+func TestReferenceExample(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/reference/history-format.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := regexp.MustCompile(`(?m)^\{.*`).FindAll(page, -1)
+	if len(lines) == 0 {
+		t.Fatal("the page has no example")
+	}
+	for _, line := range lines {
+		if _, err := Parse(line); err != nil {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
 }
