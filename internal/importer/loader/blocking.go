@@ -12,12 +12,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// blocking takes which conversations users do not want to be added to.
+// blocking imports the part [Blocking]: the conversations that users do not want to be added to.
 func (t *taking) blocking(ctx context.Context, b *Batch) {
 	var lines []userLine
 	for i, text := range b.Items {
 		var o object
-		_ = json.Unmarshal(text, &o) // then it names nobody
+		_ = json.Unmarshal(text, &o) // invalid JSON is reported below as missing IDs
 		id, user := readBlock(o)
 		if chatKey(id, user) == "" {
 			t.remark(i, false, "it names no user and conversation")

@@ -28,7 +28,7 @@ var chatLedgers = map[string]*ledger{ //nolint:gochecknoglobals // a table
 	},
 }
 
-// conversationKey reads only the id, so that a row with a damaged column does not count as deleted.
+// conversationKey reads only the ID, so that a row with a damaged column does not count as deleted.
 func conversationKey(o object) string {
 	if id, temporary := leandoc.StoredID(o.text(leandoc.ColumnID)); !temporary {
 		return string(id)
@@ -53,11 +53,11 @@ func usersLedger(part string, as state.ImportedAs) *ledger {
 }
 
 const (
-	chatKeySeparator = "\t" // no id has a control character
+	chatKeySeparator = "\t" // IDs contain no control characters
 	notAChatKey      = "it is not the key of an entry"
 )
 
-// chatKey returns "" unless both ids are valid.
+// chatKey returns the ledger key of a user in a conversation, or "" if either ID is invalid.
 func chatKey(id wire.ConversationID, user wire.UserID) string {
 	if wire.ValidID(string(id)) != nil || wire.ValidID(string(user)) != nil {
 		return ""

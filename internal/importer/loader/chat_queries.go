@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// query asks the shard of a conversation or user.
+// query sends a query to the shard of a conversation or user.
 func (t *taking) query(ctx context.Context, root string, q *ask.Imports) (*ask.ImportsAnswer, error) {
 	a, err := t.host.Ask(ctx, t.app, "", root, &ask.Request{AppRequest: ask.AppRequest{Imports: q}})
 	if err != nil {
@@ -23,7 +23,8 @@ func (t *taking) query(ctx context.Context, root string, q *ask.Imports) (*ask.I
 	return a.Imports, nil
 }
 
-// mergeState reads a conversation, with all members of its base or only with the first page.
+// mergeState reads a conversation's merge state. It reads only the first page of the base's members, unless
+// allMembers is set.
 func (t *taking) mergeState(ctx context.Context, id wire.ConversationID, allMembers bool) (*state.MergeState, error) {
 	q := &ask.Imports{State: &ask.ImportCursor{Conversation: id}}
 	a, err := t.query(ctx, string(id), q)
@@ -42,8 +43,8 @@ func (t *taking) mergeState(ctx context.Context, id wire.ConversationID, allMemb
 	return here, nil
 }
 
-// changeOrPreview applies a command. With compare, it returns what the preview says of it instead.
-// A refusal is returned as an error.
+// changeOrPreview applies a command. If compare is set, it runs the preview query instead. It returns a refusal as an
+// error.
 func (t *taking) changeOrPreview(ctx context.Context, c kernel.Command, preview *ask.Imports, compare bool) (kernel.Result, error) {
 	if !compare {
 		return t.commit(ctx, c)
@@ -71,7 +72,7 @@ func errorOf(r *kernel.Result) error {
 	return &kernel.RefusedError{Refusal: r.Refusal, Text: r.Text}
 }
 
-// refusalOf returns None for nil and for failures.
+// refusalOf returns the refusal that an error holds, or None if it holds none.
 func refusalOf(err error) kernel.Refusal {
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		return refused.Refusal
@@ -89,7 +90,7 @@ func (t *taking) notTaken(item int, err error) {
 	t.remark(item, false, "%s", reason(&kernel.Result{Refusal: refused.Refusal, Text: refused.Text}))
 }
 
-// mergeAttempts bounds how often one batch repeats a merge that concurrent changes have made stale.
+// mergeAttempts limits how often one batch tries a merge that concurrent changes keep making stale.
 const mergeAttempts = 4
 
 func retryStale(attempt func() error) (err error) {
@@ -101,7 +102,7 @@ func retryStale(attempt func() error) (err error) {
 	return err
 }
 
-// grouping makes groups of ids that fit one query.
+// grouping returns how to divide IDs into groups that each fit in one query.
 func (t *taking) grouping() scatter.Grouping {
 	shards, ok := t.host.(scatter.Divider)
 	if !ok {
@@ -110,7 +111,7 @@ func (t *taking) grouping() scatter.Grouping {
 	return scatter.Grouping{Shards: shards, App: t.app, Size: ask.MaxCandidates, Parallel: sideBySide}
 }
 
-// unknownShards gives each id its own query, for a Host that does not know which ids share a shard.
+// unknownShards gives each ID its own query. It is for a Host that does not know which IDs share a shard.
 type unknownShards struct{}
 
 func (unknownShards) Divide(_ wire.AppID, roots []string) [][]string {
@@ -128,15 +129,15 @@ func (s userSet) add(users ...wire.UserID) {
 	}
 }
 
-// erased returns those of the users who were erased here. An erasure also removes a user from every
-// merge base, so without this check the source would seem to have added them.
+// erased returns those of the users who were erased in this cluster. An erasure also removes a user from every merge
+// base, so without this check the source would seem to have added them.
 func (t *taking) erased(ctx context.Context, users userSet) (userSet, error) {
 	ids := slices.DeleteFunc(slices.Collect(maps.Keys(users)), func(u wire.UserID) bool { return u == "" })
 	found, err := scatter.Collect(ctx, t.grouping(), ids, func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
 		switch a, err := t.query(ctx, string(group[0]), &ask.Imports{Erased: group}); {
 		case err == nil:
 			return a.Erased, nil
-		case unfit(err) && len(group) == 1: // a single invalid id is refused again with its line
+		case unfit(err) && len(group) == 1: // the invalid ID is refused later, with its line
 			return nil, nil
 		default:
 			return nil, err
@@ -150,8 +151,8 @@ func (t *taking) erased(ctx context.Context, users userSet) (userSet, error) {
 	return erased, nil
 }
 
-// skipErased reports whether an item is left out because its user was erased, or because the query
-// for that has failed. It records which.
+// skipErased reports whether an item is skipped, because its user was erased or because that check failed. It records
+// the reason.
 func (t *taking) skipErased(item int, erased bool, err error) bool {
 	if err != nil {
 		t.failed(err, item)
@@ -161,12 +162,12 @@ func (t *taking) skipErased(item int, erased bool, err error) bool {
 	return erased || err != nil
 }
 
-// importOrigin returns what is stored about the origin of a batch's items.
+// importOrigin returns the origin to store with a batch's items.
 func importOrigin(b *Batch) state.ImportOrigin {
 	return state.ImportOrigin{App: b.Origin.App, Loose: b.Origin.Loose, Seen: b.Origin.Taken}
 }
 
-// mergeOp returns what a batch of list lines does to their sets.
+// mergeOp returns the set operation for a batch of list lines.
 func mergeOp(b *Batch) state.MergeOp {
 	switch b.Op {
 	case OpRetract:

@@ -17,16 +17,16 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// NotHere is the remark about what is missing, and could be taken.
+// NotHere is the remark for an item that is missing from the cluster, and could be imported.
 const NotHere = "it is not here"
 
-// missing notes what is not here, and could be taken.
+// missing records that an item is missing from the cluster, and could be imported.
 func (t *taking) missing(item int) {
 	t.count(1, 0, 0)
 	t.remark(item, true, NotHere)
 }
 
-// read reads messages by their ids; nil for one that is not there.
+// read reads messages by ID. The field Message is nil for a message that does not exist.
 func (t *taking) read(ctx context.Context, id wire.ConversationID, messages []wire.MessageID) ([]ask.Message, error) {
 	a, err := t.host.Ask(ctx, t.app, "", string(id), &ask.Request{History: &ask.History{Conversation: id, IDs: messages}})
 	if err != nil {
@@ -35,8 +35,8 @@ func (t *taking) read(ctx context.Context, id wire.ConversationID, messages []wi
 	return a.History.Messages, nil
 }
 
-// known returns which messages of a conversation are here. A line about which no node can be
-// asked is left with a reason, and is not in rest; with an error, rest are all others.
+// known looks up the stored messages for lines of one conversation. A line that makes the query invalid gets a
+// remark, and is omitted from rest. All other lines are in rest, even if there is an error.
 func (t *taking) known(ctx context.Context, id wire.ConversationID, lines []line) (rest []line, here map[wire.MessageID]*state.Message, err error) {
 	here = map[wire.MessageID]*state.Message{}
 	if len(lines) <= wire.MaxPageEntries {
@@ -81,8 +81,8 @@ func (t *taking) compareHistory(ctx context.Context, lines []line) {
 	}
 }
 
-// lacks notes messages of a conversation that is not here. A thread is made with its
-// first message.
+// lacks records messages whose conversation does not exist. The messages of a service's thread only count as missing,
+// because importing the first one creates the thread.
 func (t *taking) lacks(lines []line, why kernel.Refusal) {
 	if _, isThread := state.ServiceOf(lines[0].conversation); !isThread || why != kernel.NotFound {
 		t.came(lines, &kernel.Result{Refusal: why})
@@ -93,7 +93,7 @@ func (t *taking) lacks(lines []line, why kernel.Refusal) {
 	}
 }
 
-// compareMessages reports how messages of one conversation differ, except by changes made here.
+// compareMessages reports how the messages of one conversation differ from the stored ones. It ignores local changes.
 func (t *taking) compareMessages(ctx context.Context, lines []line, here map[wire.MessageID]*state.Message) {
 	var different []line
 	q := &state.ImportMessages{}
@@ -145,18 +145,18 @@ func (t *taking) differs(item int, text string) {
 	t.remark(item, true, "%s", text)
 }
 
-// columnsOfNames are those that say what a line is about.
+// columnsOfNames are the columns that identify the subject of a line.
 var columnsOfNames = []string{leandoc.ColumnID, "conversation", "cid", "conv", "role", "client", "from"} //nolint:gochecknoglobals // a table
 
-// Names returns the id that a line of a part is about, as it is stored, and of a thread also
-// its user. The line is a JSON object.
+// Names returns the stored ID of the subject of a line, which must be a JSON object. For the part [Threads] it also
+// returns the user.
 func Names(part string, line []byte) (id, user string) {
 	id, user, _ = Identify(part, line)
 	return id, user
 }
 
-// Identify is [Names], and also tells whether nodes of revision 1 took less of the line than
-// those of today's [Revision] do.
+// Identify is like [Names]. It also reports whether nodes of revision 1 imported less of the line than nodes of the
+// current [Revision] do.
 func Identify(part string, line []byte) (id, user string, revised bool) {
 	if part == Messages {
 		id, revised = conversationOfMessage(line)
@@ -170,7 +170,7 @@ func Identify(part string, line []byte) (id, user string, revised bool) {
 	}
 	if part == Threads {
 		if user = o.text("client"); o["client"] == nil {
-			user = o.text("from") // what he has said is an object of a class
+			user = o.text("from") // a user's message to a service is an object of _SysMessage
 		}
 		if o["conv"] != nil {
 			return o.object("conv").text(leandoc.ColumnID), user, false
@@ -181,7 +181,8 @@ func Identify(part string, line []byte) (id, user string, revised bool) {
 	return cmp.Or(string(stored), o.text("conversation")), user, part == Objects
 }
 
-// conversationOfMessage returns the id in to, or else that in conv-id, and whether these differ.
+// conversationOfMessage returns the ID in the field "to", or else the one in "conv-id". It also reports whether the
+// two differ.
 func conversationOfMessage(line []byte) (id string, differ bool) {
 	var key, to []byte
 	for name, value := range jsontext.Members(line) {
@@ -193,10 +194,10 @@ func conversationOfMessage(line []byte) (id string, differ bool) {
 		}
 	}
 	if to != nil && !bytes.Equal(to, key) {
-		_ = json.Unmarshal(to, &id) // else conv-id counts
+		_ = json.Unmarshal(to, &id) // on an error, conv-id is used
 	}
 	if differ = id != ""; !differ {
-		_ = json.Unmarshal(key, &id) // else the node says what is wrong
+		_ = json.Unmarshal(key, &id) // on an error, the node reports the problem
 	}
 	stored, _ := leandoc.StoredID(id)
 	return string(stored), differ

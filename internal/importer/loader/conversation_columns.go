@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// chatColumns returns a conversation's name and properties as columns. An empty name is absent.
+// chatColumns returns a conversation's name and properties as columns. It omits an empty name.
 func chatColumns(name string, properties []state.Property) object {
 	columns := object{}
 	for _, p := range properties {
@@ -27,7 +27,7 @@ func chatColumns(name string, properties []state.Property) object {
 	return columns
 }
 
-// withColumns returns the name and properties after some changes. A nil value removes its column.
+// withColumns returns the name and properties that result from some changes. A nil value removes its column.
 func withColumns(info *state.Info, changes object) (name string, properties []state.Property) {
 	name, properties = info.Name, slices.Clone(info.Properties)
 	for _, column := range slices.Sorted(maps.Keys(changes)) {
@@ -43,7 +43,8 @@ func withColumns(info *state.Info, changes object) (name string, properties []st
 	return name, properties
 }
 
-// columnDigest ignores white space and the order of keys. Only an absent value has 0. Digests are stored.
+// columnDigest returns a digest that ignores white space and the order of keys. It is 0 only for an absent value.
+// Digests are stored, so the algorithm must not change.
 func columnDigest(value json.RawMessage) uint64 {
 	if value == nil {
 		return 0
@@ -72,9 +73,9 @@ type columnMerge struct {
 
 	base      []state.BaseColumn
 	changes   object
-	edits     []string // columns that were changed only here
+	edits     []string // columns that were changed only locally
 	conflicts []Conflict
-	disputed  []string // columns about which rows of the same time disagree
+	disputed  []string // columns on which rows with the same time disagree
 }
 
 // run merges against a base, and replaces the results of an earlier run.
@@ -100,8 +101,8 @@ func (m *columnMerge) run(base []state.BaseColumn) {
 	}
 }
 
-// rowDecides reports whether the row's value, or its absence, is the source's current one. Rows of
-// the same updatedAt complete each other.
+// rowDecides reports whether the row's value, or its absence, is the source's current state. Rows with the same
+// updatedAt fill in each other's missing columns.
 func (m *columnMerge) rowDecides(base state.BaseColumn) bool {
 	here, source := m.here[base.Name], m.source[base.Name]
 	switch {
@@ -125,7 +126,7 @@ func (m *columnMerge) rowDecides(base state.BaseColumn) bool {
 func (m *columnMerge) merge(base state.BaseColumn) state.BaseColumn {
 	name := base.Name
 	here, next := columnDigest(m.here[name]), state.BaseColumn{Name: name, Source: columnDigest(m.source[name])}
-	restored := base.Restored && here == base.Here // that is no edit, so the source's next value replaces it
+	restored := base.Restored && here == base.Here // an undo is not an edit, so the source's next value replaces it
 	switch {
 	case here == next.Source:
 		return next

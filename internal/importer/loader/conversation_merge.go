@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rowOrder is how a row relates to the one that a base records.
+// rowOrder is the age of a row, relative to the row that a base records.
 type rowOrder int
 
 const (
@@ -26,7 +26,7 @@ const (
 	rowNewer
 )
 
-// advance moves a base's version to a row's, unless the row is older, and returns their order.
+// advance compares the row's version with a base's. It moves the base to the row's version, unless the row is older.
 func (c *conversationRow) advance(base *state.ImportVersion) rowOrder {
 	row := c.version
 	switch {
@@ -46,18 +46,18 @@ func (c *conversationRow) advance(base *state.ImportVersion) rowOrder {
 	}
 }
 
-// conversationPlan is what importing a row does to a conversation. Planning does no I/O.
+// conversationPlan holds the changes that importing a row makes to a conversation. Planning does no I/O.
 type conversationPlan struct {
 	row  *conversationRow
 	here *state.MergeState
 
 	base    state.ImportBase
-	changes object              // of the name and columns
+	changes object              // changes to the name and columns
 	adopted []*state.MergeUsers // to apply before the base is stored
 	users   []*state.MergeUsers // to apply after it
 
-	differences []string // what changes, for people
-	edits       []string // columns that only this side has changed
+	differences []string // what changes, as text for the report
+	edits       []string // columns that were changed only locally
 	conflicts   []Conflict
 	notes       []string
 	refused     []kernel.UserResult // members who cannot join
@@ -67,7 +67,7 @@ type conversationPlan struct {
 func planCreation(row *conversationRow) (*conversationPlan, *state.CreateImported) {
 	c := &state.CreateImported{Row: row.ImportConversation}
 	c.Row.Members = row.Members[:min(len(row.Members), wire.MaxMembersAdded)]
-	if row.Preset == state.PresetSystem { // their markers need an origin
+	if row.Preset == state.PresetSystem { // subscribers are added separately, because their markers need an origin
 		c.Row.Members = nil
 	}
 	c.Row.Quiet = among(c.Row.Members, row.Quiet)
@@ -93,7 +93,7 @@ func planMerge(row *conversationRow, here *state.MergeState, adopt bool) *conver
 	p.mergeOrigin()
 	if legacy {
 		if row.version.Updated < here.Brought-state.ImportDrift || adopt && row.version.Updated > here.Brought {
-			return p // it is not the row that was imported
+			return p // this is not the row that was imported
 		}
 		p.reconstructBase(adopt)
 	}
@@ -107,14 +107,14 @@ func planMerge(row *conversationRow, here *state.MergeState, adopt bool) *conver
 	return p
 }
 
-// isEmpty reports whether there is nothing to store. That a row was read again is stored only if the
+// isEmpty reports whether there is nothing to store. The time at which a row was read again is stored only if the
 // last complete fetch does not imply it. Otherwise each fetch would rewrite every conversation.
 func (p *conversationPlan) isEmpty() bool {
 	before, after := p.here.Base, p.base
 	if p.row.version.Taken <= p.row.proven {
 		for _, b := range []*state.ImportBase{&before, &after} {
 			for _, read := range []*int64{&b.Origin.Seen, &b.Version.Taken, &b.Members.Version.Taken, &b.Quiet.Version.Taken} {
-				*read = min(*read, 1) // only whether it is known
+				*read = min(*read, 1) // compare only whether the time is known
 			}
 		}
 	}
@@ -134,8 +134,8 @@ func (p *conversationPlan) mergeOrigin() {
 	}
 }
 
-// reconstructBase makes a base for a conversation that was imported before format level 15. Only
-// its members were recorded. What was not edited here is its own base.
+// reconstructBase builds a base for a conversation that was imported before format level 15, when only its members
+// were recorded. A value that was not edited locally is its own base.
 func (p *conversationPlan) reconstructBase(adopt bool) {
 	row, here := p.row, p.here
 	p.base.Version = state.ImportVersion{Updated: min(row.version.Updated, here.Brought)}
@@ -145,7 +145,7 @@ func (p *conversationPlan) reconstructBase(adopt bool) {
 	switch {
 	case !here.ColumnsEdited:
 		p.base.Columns = baseColumns(chatColumns(here.Name, here.Properties))
-		if here.Edited { // after any edit those imports skipped columns, so these may be from an older row
+		if here.Edited { // those imports skipped columns after any edit, so the columns may be from an older row
 			p.base.Version.Updated--
 		}
 	case adopt:
@@ -180,14 +180,14 @@ func (p *conversationPlan) mergeColumns(order rowOrder, undecided bool) {
 	}
 }
 
-// mergeSets plans the commands that take the bases of m and mu to the row's lists.
+// mergeSets plans the commands that update the bases of m (members) and mu (muted notifications) to the row's lists.
 func (p *conversationPlan) mergeSets() {
 	row, here := p.row, p.here
 	members, complete := here.Members, true
 	if row.listsMembers {
 		members, complete = p.target(&p.base.Members, here.Members, row.Members, "members")
 	}
-	if row.Preset != state.PresetSystem { // subscribers have a list of their own
+	if row.Preset != state.PresetSystem { // subscribers are imported from their own list
 		p.users = p.commands(state.ImportedMember, state.MergeRemove, notAmong(members, here.Members))
 	}
 	p.users = append(p.users, p.commands(state.ImportedMember, state.MergeAdd, notAmong(here.Members, members))...)
@@ -202,8 +202,8 @@ func (p *conversationPlan) mergeSets() {
 	}
 }
 
-// target returns who is in a set in the source, and false if the row is too old to say. Leaving does
-// not always change updatedAt, so of rows that cannot be ordered only the common users count.
+// target returns the users that a set has in the source, and false if the row is too old to tell. Leaving a
+// conversation does not always change updatedAt. If two rows cannot be ordered, only the users in both count.
 func (p *conversationPlan) target(set *state.BaseSet, before, listed []wire.UserID, name string) ([]wire.UserID, bool) {
 	switch order := p.row.advance(&set.Version); {
 	case order < rowTied:
@@ -218,7 +218,7 @@ func (p *conversationPlan) target(set *state.BaseSet, before, listed []wire.User
 }
 
 func (p *conversationPlan) commands(as state.ImportedAs, op state.MergeOp, users []wire.UserID) (all []*state.MergeUsers) {
-	// The list of a service's subscribers proves nothing about those who are only in its m.
+	// The list of a service's subscribers proves nothing about users who are only in the service's column m.
 	origin := state.ImportOrigin{Loose: p.row.Preset == state.PresetSystem}
 	for some := range slices.Chunk(users, wire.MaxMembersAdded) {
 		all = append(all, &state.MergeUsers{Conversation: p.row.ID, As: as, Op: op, Users: some, Origin: origin})
@@ -228,10 +228,10 @@ func (p *conversationPlan) commands(as state.ImportedAs, op state.MergeOp, users
 
 func usersDigest(sorted []wire.UserID) uint64 { return xxhash.Sum64(kernel.AppendIDs(nil, sorted)) }
 
-// among returns those of some users who are in a sorted list.
+// among returns the users of some who are in a sorted list.
 func among(list, some []wire.UserID) []wire.UserID { return filterUsers(list, some, true) }
 
-// notAmong returns the others.
+// notAmong returns the users of some who are not in a sorted list.
 func notAmong(list, some []wire.UserID) []wire.UserID { return filterUsers(list, some, false) }
 
 func filterUsers(list, some []wire.UserID, listed bool) (users []wire.UserID) {

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// retractConversations deletes conversations that the source has deleted, unless they were used here.
+// retractConversations deletes conversations that the source has deleted, unless they were used locally.
 func (t *taking) retractConversations(ctx context.Context, b *Batch, keys []string) {
 	tasks.ForEach(len(keys), sideBySide, func(i int) {
 		if wire.ValidID(keys[i]) != nil {
@@ -60,7 +60,7 @@ func (t *taking) retractConversation(ctx context.Context, b *Batch, item int, id
 	return nil
 }
 
-// deletionOf returns the command that deletes a conversation. Without an import's id, it is final.
+// deletionOf returns the command that deletes a conversation. Without an import ID, the deletion cannot be undone.
 func (t *taking) deletionOf(b *Batch, here *state.MergeState) kernel.Command {
 	known := state.KnownOf(&here.Conversation, true)
 	if t.importID == 0 {
@@ -69,14 +69,15 @@ func (t *taking) deletionOf(b *Batch, here *state.MergeState) kernel.Command {
 	return &state.RetractConversation{ID: here.ID, If: known, Proven: cmp.Or(b.Origin.Proven, t.host.Millis())}
 }
 
-// disproves reports whether a fetch that lacks a conversation shows that the source has deleted it.
+// disproves reports whether a conversation's absence from a fetch proves that the source has deleted it.
 func disproves(fetch *Origin, here *state.MergeState) bool {
 	origin := here.Base.Origin
 	return here.Brought != 0 && here.Policy.Preset != state.PresetTemporary && origin.CoveredBy(fetch.App) &&
 		(fetch.Proven == 0 || max(origin.Seen, here.Brought) < fetch.Proven)
 }
 
-// markOrphan lets a conversation that stays keep its managers, mutes and bans, which the source's lists now lack too.
+// markOrphan marks a conversation that is kept although the source has deleted it. The mark protects its managers,
+// mutes and bans, which are now missing from the source's lists too.
 func (t *taking) markOrphan(ctx context.Context, b *Batch, here *state.MergeState) (err error) {
 	if !b.Compare && here.Base.Orphaned == 0 {
 		c := &state.MergeConversation{ID: here.ID, IfRevision: here.Revision, IfColumns: here.Columns, Base: here.Base}
@@ -86,7 +87,7 @@ func (t *taking) markOrphan(ctx context.Context, b *Batch, here *state.MergeStat
 	return err
 }
 
-// keepOrphan marks a conversation that was used here, and lists the conflict.
+// keepOrphan marks a conversation that was used locally as an orphan, and reports the conflict.
 func (t *taking) keepOrphan(ctx context.Context, b *Batch, item int, here *state.MergeState) error {
 	if err := t.markOrphan(ctx, b, here); err != nil {
 		return err
@@ -99,8 +100,8 @@ func (t *taking) keepOrphan(ctx context.Context, b *Batch, item int, here *state
 	return nil
 }
 
-// markRevivable replaces the remark [Ended], after which clients never send a line again, where an
-// undo can revive the conversation. Parts with a ledger need no such help: it shows what is missing.
+// markRevivable replaces the remark [Ended] for conversations that an undo can restore, because clients never resend
+// a line after that remark. Parts with a ledger do not need this, because the ledger shows what is missing.
 func (t *taking) markRevivable(ctx context.Context, b *Batch) {
 	if t.importID == 0 || !slices.Contains([]string{Messages, Threads, Unread}, b.Part) {
 		return
@@ -123,7 +124,7 @@ func (t *taking) markRevivable(ctx context.Context, b *Batch) {
 }
 
 func endedConversation(part string, text []byte) wire.ConversationID {
-	if part == Messages { // its "to" counts only if that is a live conversation
+	if part == Messages { // its "to" is used only if it names a live conversation
 		l, _ := readMessage(text)
 		return l.conversation
 	}
@@ -131,12 +132,13 @@ func endedConversation(part string, text []byte) wire.ConversationID {
 	return wire.ConversationID(id)
 }
 
-// isDestroyed reports whether a conversation that has refused a line as gone is known to stay so.
+// isDestroyed reports whether a conversation that refused a line as gone is known to be permanently deleted.
 func (t *taking) isDestroyed(ctx context.Context, part string, id wire.ConversationID) bool {
 	if a, err := t.query(ctx, string(id), &ask.Imports{Retraction: id}); err != nil || a.Retraction != nil {
 		return false
 	}
-	// An undo may have revived it since the refusal. But a live service can have a destroyed thread.
+	// An undo may have restored the conversation since the refusal. However, a live service can have a destroyed
+	// thread.
 	_, err := t.mergeState(ctx, id, false)
 	return isAbsent(err) || part == Threads
 }

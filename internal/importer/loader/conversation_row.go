@@ -16,22 +16,22 @@ import (
 type conversationRow struct {
 	state.ImportConversation
 
-	item         int // in the batch
+	item         int // index in the batch
 	version      state.ImportVersion
 	origin       state.ImportOrigin
 	proven       int64 // the time of the last complete fetch
 	superseded   bool
-	revived      bool     // it has brought back a conversation that an import had deleted
-	listsMembers bool     // it has the column m
-	listsQuiet   bool     // it has the column mu
-	notes        []string // what is not imported as it was written
+	revived      bool     // the row has restored a conversation that an import had deleted
+	listsMembers bool     // the row has the column m
+	listsQuiet   bool     // the row has the column mu
+	notes        []string // describe values that are not imported as written
 }
 
 func (c *conversationRow) note(format string, args ...any) {
 	c.notes = append(c.notes, fmt.Sprintf(format, args...))
 }
 
-// readConversation reads a row. Now is in milliseconds since 1970.
+// readConversation parses a row. The parameter now is in Unix milliseconds.
 func readConversation(text []byte, now int64) (*conversationRow, error) {
 	var o object
 	if err := json.Unmarshal(text, &o); err != nil {
@@ -61,8 +61,8 @@ func readConversation(text []byte, now int64) (*conversationRow, error) {
 	return c, nil
 }
 
-// maxClockSkew is by how many milliseconds the source's clock may be ahead. A later updatedAt is
-// wrong, and must not make all future rows look older.
+// maxClockSkew is how many milliseconds the source's clock may be ahead. An updatedAt beyond that is wrong, and must
+// not make all future rows look older.
 const maxClockSkew = 24 * 60 * 60 * 1000
 
 func (c *conversationRow) setOrigin(file state.ImportOrigin, now int64) {
@@ -71,7 +71,7 @@ func (c *conversationRow) setOrigin(file state.ImportOrigin, now int64) {
 		c.version.Updated = now
 	}
 	c.origin = file
-	if c.superseded { // the fetch that may lack it is the later one
+	if c.superseded { // the fetch that may lack the row is more recent
 		c.origin.Seen = 0
 	}
 	c.origin.Seen = max(c.origin.Seen, c.version.Updated)
@@ -141,7 +141,7 @@ func (c *conversationRow) readUsers(o object) error {
 		c.note("its creator has an id that nobody can have here")
 	}
 	members, invalid, errMembers := o.users(leandoc.ColumnMembers)
-	quiet, _, errQuiet := o.users(leandoc.ColumnMuted) // an invalid one is no member either
+	quiet, _, errQuiet := o.users(leandoc.ColumnMuted) // a user with an invalid ID is not a member either
 	if err := cmp.Or(errMembers, errQuiet); err != nil {
 		return err
 	}
@@ -161,8 +161,8 @@ func (c *conversationRow) readUsers(o object) error {
 	return nil
 }
 
-// attributes reads the name and the columns that clients can set, and the fingerprint of
-// a unique conversation. Nothing is found by that, so it needs no room that there is not.
+// attributes reads the name, the columns that clients can set, and the uniqueId of a unique conversation. No lookup
+// uses uniqueId, so it is dropped if the conversation already has the maximum number of columns.
 func attributes(o object, text []byte) (name string, columns []state.Property, err error) {
 	a, err := leandoc.ParseAttributes(text)
 	if o.text(leandoc.ColumnUniqueID) != "" && len(a.Properties) < leandoc.MaxColumns {

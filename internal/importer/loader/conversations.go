@@ -16,7 +16,7 @@ import (
 
 const conversationClass = "_Conversation"
 
-// conversations imports objects of the class _Conversation. Rows of one conversation run in order.
+// conversations imports objects of the class _Conversation. It imports the rows of one conversation in order.
 func (t *taking) conversations(ctx context.Context, b *Batch) {
 	var groups [][]*conversationRow
 	index, users, now := map[wire.ConversationID]int{}, userSet{}, t.host.Millis()
@@ -86,7 +86,7 @@ func (t *taking) createConversation(ctx context.Context, b *Batch, row *conversa
 	if err != nil {
 		return err
 	}
-	if len(result.Users) > 0 { // they block the conversation, which the source may override
+	if len(result.Users) > 0 { // these users block the conversation, but the source may override that
 		var users []wire.UserID
 		for _, u := range result.Users {
 			users = append(users, u.User)
@@ -125,7 +125,7 @@ func (t *taking) mergeConversation(ctx context.Context, b *Batch, p *conversatio
 	return nil
 }
 
-// listDifferences names what an import would change, and the columns that were edited here and stay.
+// listDifferences reports what an import would change, and the locally edited columns that it would keep.
 func (t *taking) listDifferences(p *conversationPlan) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -136,7 +136,7 @@ func (t *taking) listDifferences(p *conversationPlan) {
 	}
 }
 
-// previewSets finds out which of the plan's changes to m and mu have an effect here.
+// previewSets determines which of the plan's changes to m and mu would have an effect.
 func (t *taking) previewSets(ctx context.Context, p *conversationPlan) error {
 	for _, c := range p.users {
 		result, err := t.mergeUsers(ctx, c, true)
@@ -156,8 +156,8 @@ func (t *taking) previewSets(ctx context.Context, p *conversationPlan) error {
 	return nil
 }
 
-// commitPlan stores the base before it changes members. After an interruption, older rows are thus
-// ignored, and the same row completes the work.
+// commitPlan stores the base before it changes members. After an interruption, older rows are therefore ignored, and
+// importing the same row again completes the work.
 func (t *taking) commitPlan(ctx context.Context, p *conversationPlan) error {
 	if p.isEmpty() {
 		return nil
@@ -191,8 +191,8 @@ func (t *taking) commitSets(ctx context.Context, p *conversationPlan, revision u
 	return nil
 }
 
-// mergeUsers applies or previews a command, and fills its Unblocked. A user whose block of the
-// conversation came from the source joins all the same, as they did there.
+// mergeUsers applies or previews a command, and sets its field Unblocked. If a user's block of the conversation came
+// from the source, the user still joins, as they did in the source.
 func (t *taking) mergeUsers(ctx context.Context, c *state.MergeUsers, compare bool) (kernel.Result, error) {
 	query := &ask.Imports{Users: c}
 	if c.As != state.ImportedMember || c.Op != state.MergeAdd {
@@ -210,7 +210,7 @@ func (t *taking) mergeUsers(ctx context.Context, c *state.MergeUsers, compare bo
 		if err != nil {
 			return preview, err
 		}
-		if a.Preview.Existed || a.Preview.Count > 0 { // imported, or retracted a moment ago
+		if a.Preview.Existed || a.Preview.Count > 0 { // the block was imported, or has just been retracted
 			c.Unblocked = append(c.Unblocked, u.User)
 		}
 	}

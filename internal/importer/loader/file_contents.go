@@ -16,13 +16,13 @@ import (
 
 const forceAdvice = `fetch again; if this copy is right, import it by its own path, as in "quorate app import DIR/files/NAME"`
 
-// files says which of the offered contents must be uploaded. Each item is a [filecheck.Offer].
+// files reports which of the offered contents must be uploaded. Each item is a [filecheck.Offer].
 func (t *objects) files(ctx context.Context, items []json.RawMessage) {
 	tasks.ForEach(len(items), sideBySide, func(i int) {
 		var offer filecheck.Offer
-		_ = json.Unmarshal(items[i], &offer) // then it names nothing
+		_ = json.Unmarshal(items[i], &offer) // invalid JSON is reported as an unknown file
 		err := t.fileContent(ctx, i, &offer)
-		for errors.Is(err, data.ErrCondition) && ctx.Err() == nil { // the file has changed meanwhile
+		for errors.Is(err, data.ErrCondition) && ctx.Err() == nil { // the file has changed concurrently
 			err = t.fileContent(ctx, i, &offer)
 		}
 		if err != nil {
@@ -31,7 +31,7 @@ func (t *objects) files(ctx context.Context, items []json.RawMessage) {
 	})
 }
 
-// fileContent answers one offer, unless it fails.
+// fileContent records the response to one offer, unless it returns an error.
 func (t *objects) fileContent(ctx context.Context, item int, offer *filecheck.Offer) error {
 	at := data.Place{App: t.app, Class: files.Class, ID: offer.ID}
 	here, err := t.store.Get(ctx, at, data.Asker{Node: true})
@@ -67,7 +67,7 @@ func (t *objects) fileContent(ctx context.Context, item int, offer *filecheck.Of
 	return nil
 }
 
-// noFile answers an offer for a file that has no object.
+// noFile records the response to an offer for a file that has no object.
 func (t *objects) noFile(ctx context.Context, item int, at data.Place) error {
 	switch deleted, err := data.Tombstone(ctx, t.store, at); {
 	case err != nil:
@@ -80,12 +80,12 @@ func (t *objects) noFile(ctx context.Context, item int, at data.Place) error {
 	return nil
 }
 
-// contentComparison is how an offer relates to the stored file.
+// contentComparison is the result of comparing an offer with the stored file.
 type contentComparison struct {
 	problem string // why the offer must not be imported
 	missing bool   // the file has no content
 	same    bool
-	replace bool // the offer is more likely right than the stored content
+	replace bool // the offer is more likely to be correct than the stored content
 }
 
 func compareContent(here *data.Object, offer *filecheck.Offer) (c contentComparison) {
@@ -106,7 +106,7 @@ func compareContent(here *data.Object, offer *filecheck.Offer) (c contentCompari
 		c.problem = mismatch
 	}
 	c.same = files.SumOf(here) == offer.SHA256
-	// A fetch cannot check a file whose row has no size, and a host that is gone sends a web page or nothing.
+	// A fetch cannot check a file whose row has no size, and a defunct host returns a web page or an empty body.
 	checked := offer.Trust == filecheck.Checked && (mismatch == "" || !offer.HTML && offer.Size > 0)
 	trusted := approved || meta.Confirms(offer.Digest) || checked || offer.Trust == filecheck.Forced
 	c.replace = stored && !c.same && trusted

@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/node/files"
 )
 
-// The merge never sees a URL token that the import has added. So a row compares equal both to a
-// file with a token and to one that an earlier release imported without, and neither URL changes.
+// The merge never sees a URL token that the import has added. A row therefore compares equal to a file with a token,
+// and also to a file that an earlier release imported without one. Neither URL changes.
 
-// pendingToken stands in until a source has the key or the file needs a URL. It matches no URL.
+// pendingToken is a placeholder until a source supplies the key or the file needs a URL. It matches no URL.
 const pendingToken = "pending"
 
-// addURLToken gives a new file its token, and puts the file's token into a URL that leads to the nodes.
+// addURLToken assigns a token to a new file, and inserts the file's token into a URL that points to the nodes.
 func addURLToken(s *data.Save, o *data.Object, changes merge.Values) error {
 	u, ours := fileurl.Parse(object(changes).text(columnURL), s.ID)
 	token, key := pendingToken, object(changes).text(files.ColumnKey)
@@ -38,19 +38,19 @@ func addURLToken(s *data.Save, o *data.Object, changes merge.Values) error {
 	return nil
 }
 
-// tokenOfKey derives a token from the key, which is what kept the file private at LeanCloud. A file
-// from another cluster keeps its token, or stays a legacy file if it had none.
+// tokenOfKey derives a token from the key, which is the secret that kept the file private at LeanCloud. A file from
+// another cluster keeps its token, or remains a legacy file if it had none.
 func tokenOfKey(key, id string) string {
 	if u, fromCluster := fileurl.Parse(key, id); fromCluster {
 		return u.Token
 	}
-	if key == "" || strings.HasPrefix(key, id) { // it is no secret
+	if key == "" || strings.HasPrefix(key, id) { // such a key is not secret
 		return fileurl.NewToken()
 	}
 	return fileurl.DeriveToken(key, id)
 }
 
-// hideAddedToken undoes addURLToken for a comparison. A token that came from the source stays.
+// hideAddedToken reverses addURLToken for a comparison. It keeps a token that came from the source.
 func hideAddedToken(id string, here, row object) {
 	u, _ := fileurl.Parse(here.text(columnURL), id)
 	if u.Token != "" && !strings.Contains(here.text(files.ColumnKey), u.Token) && !strings.Contains(row.text(columnURL), u.Token) {
@@ -58,7 +58,8 @@ func hideAddedToken(id string, here, row object) {
 	}
 }
 
-// chooseKey sees no conflict in a token that the source cluster has added since an earlier fetch.
+// chooseKey chooses between two keys. A token that the source cluster has added since an earlier fetch is not a
+// conflict.
 func chooseKey(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 	both := object{"a": a, "b": b}
 	chosen, conflict = merge.Fuller(a, b)

@@ -15,12 +15,12 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// OpFileURLs applies files.url to a page of the imported files, from Batch.After on. It has no items.
-// Answer.Changed counts the new URLs, and Answer.FileHosts says where others still lead.
+// OpFileURLs applies the setting files.url to a page of the imported files, starting at Batch.After. It has no items.
+// Answer.Changed counts the new URLs, and Answer.FileHosts lists the hosts that the other URLs still point to.
 const OpFileURLs Op = "file-urls"
 
-// fileURLs carries out OpFileURLs. It works on the stored objects. Sending the rows again would not do:
-// the source may have lost them, and the guard takes a row with another URL for an overwrite.
+// fileURLs handles OpFileURLs. It works on the stored objects. Resending the rows would not work: the source may have
+// lost them, and the guard treats a row with a different URL as an overwrite.
 func (t *objects) fileURLs(ctx context.Context, b *Batch) error {
 	found, err := t.store.Find(ctx, &data.Search{
 		App: t.app, Class: files.Class, By: data.Asker{Node: true}, Order: leandoc.ColumnID, After: b.After, Limit: pageObjects, Partial: true,
@@ -36,7 +36,7 @@ func (t *objects) fileURLs(ctx context.Context, b *Batch) error {
 	failures := make([]error, len(page))
 	tasks.ForEach(len(page), sideBySide, func(i int) { failures[i] = t.applyFileURL(ctx, importer, &page[i]) })
 	for i, err := range failures {
-		if err != nil { // the client repeats the page
+		if err != nil { // the client retries the page
 			return fmt.Errorf("apply files.url to file %s: %w", page[i].ID, err)
 		}
 	}
@@ -63,12 +63,12 @@ func (t *objects) applyFileURL(ctx context.Context, importer *merge.Importer, o 
 	return nil
 }
 
-// needsSourceURL reports whether a stored file has no content here, so that only its old URL can work.
+// needsSourceURL reports whether the cluster lacks a file's content, so that only the file's old URL can work.
 func needsSourceURL(id string, file object) bool {
 	return !file.has(files.ColumnContent) && !hasAssignedURL(id, file)
 }
 
-// keepSourceURL stops a row that is sent again from making the change that OpFileURLs has put off.
+// keepSourceURL prevents a resent row from making the URL change that OpFileURLs has postponed.
 func keepSourceURL(id string, here, row object) {
 	key := row.text(files.ColumnKey)
 	old := parseFileURL(here.text(columnURL), key)
@@ -77,7 +77,8 @@ func keepSourceURL(id string, here, row object) {
 	}
 }
 
-// unservedHost returns the host of a file's URL, or "" if the settings say that it leads to the nodes or it need not.
+// unservedHost returns the host of a file's URL. It returns "" if the settings say that the URL points to the nodes,
+// or if the URL does not need to.
 func (t *taking) unservedHost(id string, file object) string {
 	text, base := file.text(columnURL), t.kept.URL
 	u := parseFileURL(text, file.text(files.ColumnKey))
@@ -91,7 +92,8 @@ func (t *taking) unservedHost(id string, file object) string {
 	return ""
 }
 
-// hasAssignedURL reports whether an import has made a file's URL from files.url. The key is the path of the source's URL.
+// hasAssignedURL reports whether an import has derived a file's URL from files.url. The key is the path of the
+// source's URL.
 func hasAssignedURL(id string, file object) bool {
 	text, key := file.text(columnURL), file.text(files.ColumnKey)
 	_, byID := fileurl.Parse(text, id)

@@ -17,15 +17,15 @@ import (
 
 const columnURL, columnMeta = "url", "metaData"
 
-// noURL is the remark about a file that SDKs cannot download.
+// noURL is the remark for a file that SDKs cannot download.
 const noURL = "no source so far has its url: if none has, set files.domains or files.url and import again"
 
-// prepareFile gives a row of _File the key under which its old URL finds it. The row gets a new
-// URL if the old one ends: its domain is not among the app's own, and files.url is set. A row
-// without a URL gets one from the settings. A file that LeanCloud never hosted stays where it is.
+// prepareFile gives a row of _File the key by which its old URL finds it. The row gets a new URL if files.url is set
+// and the old URL's domain is not one of the app's own. A row without a URL gets one from the settings. A file that
+// LeanCloud never hosted keeps its URL.
 func prepareFile(row *merge.Row, set *appsettings.FileSettings) {
 	o := object(row.Values)
-	if _, ours := files.ContentOf(o[files.ColumnContent]); ours { // from another cluster, which has other places for it
+	if _, ours := files.ContentOf(o[files.ColumnContent]); ours { // from another cluster, whose storage locations are not valid here
 		delete(o, files.ColumnContent)
 	}
 	row.Drop(files.ColumnContent, merge.Reserved)
@@ -68,8 +68,8 @@ func newFileURL(base string, at data.Place, file object) string {
 	return u.With(before.Token)
 }
 
-// parseFileURL also reads a URL into which the key was pasted without escaping. It returns nil
-// if the text is no URL.
+// parseFileURL parses a file's URL, even if the key was inserted into it without escaping. It returns nil if the text
+// is not a URL.
 func parseFileURL(text, key string) *url.URL {
 	u, err := url.Parse(text)
 	if err != nil || strings.Contains(text, "#") || strings.Contains(key, "?") && strings.HasSuffix(text, key) {
@@ -103,7 +103,7 @@ func fileRules(set *appsettings.FileSettings) merge.Rules {
 	}
 }
 
-// hideAddedSize leaves out of a comparison the size that a node adds to metaData when the content arrives.
+// hideAddedSize excludes from a comparison the size that a node adds to metaData when the content is uploaded.
 func hideAddedSize(here, row object) {
 	meta := here.object(columnMeta)
 	if here[files.ColumnContent] == nil || !meta.has("size") || row.object(columnMeta).has("size") {
@@ -115,8 +115,9 @@ func hideAddedSize(here, row object) {
 	}
 }
 
-// urlChooser prefers a URL under today's files.url. URLs that differ only in their scheme, token or
-// escaping are no conflict. Nor are two under files.url, where the id finds the file whatever its name.
+// urlChooser prefers a URL under the current files.url. URLs that differ only in their scheme, token or escaping do
+// not conflict. Two URLs under files.url do not conflict either, because the ID finds the file regardless of its
+// name.
 func urlChooser(base string) merge.Chooser {
 	return func(a, b json.RawMessage) (json.RawMessage, bool) {
 		both := object{"a": a, "b": b}

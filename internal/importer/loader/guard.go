@@ -18,19 +18,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Loss is an item of [OpGuarded] that replaces or drops stored values. Nodes classify each row; the
-// client sees all rows, and decides whether they are too many.
+// Loss describes an item of [OpGuarded] that replaces or drops stored values. Nodes classify each row. The client
+// sees all rows, and decides whether there are too many losses.
 type Loss struct {
 	Item    int       `json:"item"`
 	Kind    loss.Kind `json:"kind"`
-	Row     string    `json:"row"` // its class and id
+	Row     string    `json:"row"` // the row's class and ID
 	Columns string    `json:"columns"`
 	Updated int64     `json:"updated,omitempty"` // when the source wrote the stored values
-	Kept    bool      `json:"kept,omitempty"`    // the batch has prevented it
-	Widens  bool      `json:"widens,omitempty"`  // of OpProtected: somebody would gain access
+	Kept    bool      `json:"kept,omitempty"`    // the batch's limits prevented the change
+	Widens  bool      `json:"widens,omitempty"`  // for OpProtected: someone would gain access
 }
 
-// overwrites reports an item's overwrite, and whether the batch forbids it.
+// overwrites records an item's overwrite, and reports whether the batch forbids it.
 func (t *taking) overwrites(item int, row string, o merge.Overwrite) (kept bool) {
 	if kept = o.Forbidden(t.keep, t.protect); t.guarded && (kept || o.Kind >= loss.Replaced) {
 		t.mu.Lock()
@@ -67,8 +67,8 @@ func (p *conversationPlan) overwrite() merge.Overwrite {
 	return o
 }
 
-// guardConversation merges a row as far as the batch allows. A forbidden row leaves the base as it is.
-// If the batch only adds, the row's new members still join, unless it looks anonymised.
+// guardConversation merges a row as far as the batch allows. A forbidden row leaves the base unchanged. If the batch
+// is add-only, the row's new members still join, unless the row looks anonymised.
 func (t *taking) guardConversation(ctx context.Context, b *Batch, p *conversationPlan) error {
 	o := p.overwrite()
 	if t.keep.Forbids(o.Kind) {
@@ -95,14 +95,15 @@ func (t *taking) overwritesMessage(l *line, here *state.Message) (kept bool) {
 	return t.overwrites(l.item, "message "+string(l.message.ID), o)
 }
 
-// allowedMessages leaves out the messages of one conversation whose stored text must stay.
+// allowedMessages filters the lines of one conversation. It removes the messages whose stored text must not be
+// overwritten.
 func (t *taking) allowedMessages(ctx context.Context, lines []line) []line {
 	if t.keep == loss.None {
 		return lines
 	}
 	trial := &taking{host: t.host, app: t.app, guarded: true, keep: t.keep}
 	trial.compareHistory(ctx, lines)
-	if len(trial.answer.Again) > 0 { // all of them, to keep their order
+	if len(trial.answer.Again) > 0 { // retry all of them, to keep their order
 		t.failed(nil, itemsOf(lines)...)
 		return nil
 	}
@@ -118,7 +119,8 @@ func (t *taking) allowedMessages(ctx context.Context, lines []line) []line {
 	return slices.DeleteFunc(lines, func(l line) bool { return kept[l.item] })
 }
 
-// expired reports, and counts, a row of OpRetract that stays because the source may have removed it by age.
+// expired reports whether a row of OpRetract is kept because the source may have removed it for inactivity. It counts
+// such rows.
 func (t *taking) expired(b *Batch, class string, lastActive int64) bool {
 	if !b.Origin.Expires || !loss.Expired(class, lastActive, b.Origin.Proven) {
 		return false
@@ -129,7 +131,8 @@ func (t *taking) expired(b *Batch, class string, lastActive int64) bool {
 	return true
 }
 
-// expiredObject goes by the source's updatedAt, because the device may have checked in here since.
+// expiredObject is [taking.expired] for an object. It uses the source's updatedAt, because the device may have
+// updated its installation locally since.
 func (t *objects) expiredObject(ctx context.Context, b *Batch, id string) (bool, error) {
 	if b.Class != classes.InstallationClass {
 		return false, nil
@@ -142,7 +145,7 @@ func (t *objects) expiredObject(ctx context.Context, b *Batch, id string) (bool,
 	return t.expired(b, b.Class, from.Updated), nil
 }
 
-// tally carries out OpTally.
+// tally handles OpTally.
 func (t *taking) tally(ctx context.Context, b *Batch) (err error) {
 	t.answer.Tally, err = updateMark(ctx, t, "tally "+b.Part+" "+b.Class, func(stored loss.Tally) (loss.Tally, bool) {
 		if b.Compare {
@@ -150,7 +153,7 @@ func (t *taking) tally(ctx context.Context, b *Batch) (err error) {
 		}
 		next := b.Tally
 		if next.Since = cmp.Or(next.Since, t.host.Millis()); b.Tally.Since != 0 && next.Since < stored.Since {
-			return stored, false // another command has confirmed the loss meanwhile
+			return stored, false // another command has confirmed the loss in the meantime
 		}
 		return next, true
 	})

@@ -16,11 +16,11 @@ import (
 // UndoLevel is the format level from which imports can be undone.
 const UndoLevel = 21
 
-// LaterImport is the resolution of a conflict that ends when the later imports are undone too.
+// LaterImport is the resolution of a conflict that goes away once the later imports are undone too.
 const LaterImport = merge.LaterImport
 
 const (
-	// The batches of clients that name no import share an id for so many milliseconds.
+	// Batches from clients that send no import ID share one ID for this many milliseconds.
 	sharedImportMillis = 60_000
 	countTimeout       = 5 * time.Second
 )
@@ -32,14 +32,15 @@ type Import struct {
 	Until  time.Time `json:"until"`
 	Source string    `json:"source"`
 
-	// The counts lack a batch during which a node has stopped. The undo does not depend on them.
+	// The counts omit a batch during which a node stopped. An undo does not depend on them.
 	Deleted     int64 `json:"deleted"`
 	Overwritten int64 `json:"overwritten"`
 
 	Undone bool `json:"undone"`
 }
 
-// AssignImport gives the batch of an earlier release's client the id of the current minute.
+// AssignImport sets the import ID to the start of the current minute, if the batch has none. Clients of earlier
+// releases send none.
 func (b *Batch) AssignImport(now int64) {
 	if b.Import == 0 && b.Op != OpUndo {
 		b.Import = now - now%sharedImportMillis
@@ -59,8 +60,8 @@ type listing struct {
 
 func (t *taking) journal() undo.Journal { return undo.Journal{Store: t.host.Objects(), App: t.app} }
 
-// listImport puts the import on the list. Call it before a deletion or an overwrite, so that an
-// interrupted import is listed too. It writes at most once for a batch, and never if importID is 0.
+// listImport adds the import to the list. Call it before a deletion or an overwrite, so that an interrupted import is
+// listed too. It writes at most once for a batch, and never if importID is 0.
 func (t *taking) listImport(ctx context.Context) error {
 	if t.importID == 0 {
 		return nil
@@ -75,7 +76,8 @@ func (t *taking) listImport(ctx context.Context) error {
 	return l.err
 }
 
-// countImport adds a finished batch to the list. It outlives the request, because a repeated batch finds nothing to change.
+// countImport adds the counts of a finished batch to the list. It ignores the request's cancellation, because a
+// retried batch would find nothing to change, and so nothing to count.
 func (t *taking) countImport(ctx context.Context, b *Batch) {
 	if !t.listing.listed {
 		return
@@ -89,7 +91,7 @@ func (t *taking) countImport(ctx context.Context, b *Batch) {
 	_ = t.journal().Add(ctx, counts) // see [Import]: failing the batch would lose its report too
 }
 
-// imports carries out OpImports.
+// imports handles OpImports.
 func (t *taking) imports(ctx context.Context, b *Batch) error {
 	page, next, err := t.journal().Imports(ctx, t.host.Millis(), b.After)
 	for _, i := range page {
@@ -100,7 +102,7 @@ func (t *taking) imports(ctx context.Context, b *Batch) error {
 	return err
 }
 
-// undoImport carries out OpUndo. Clients undo objects last, so their last page marks the import.
+// undoImport handles OpUndo. Clients undo objects last, so the last page of objects marks the import as undone.
 func (t *taking) undoImport(ctx context.Context, b *Batch) error {
 	switch {
 	case undo.Expired(b.Import, t.host.Millis()):

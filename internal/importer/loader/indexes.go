@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Indexes is the part that brings stored objects under the unique indexes and auto-increment columns
-// of their classes. It has no items, and its result is Answer.Indexes.
+// Indexes is the part that applies each class's unique indexes and auto-increment columns to its stored objects. It
+// has no items, and its result is Answer.Indexes.
 //
-// A batch without a class lists the classes that have such rules. A batch with a class takes one
-// step of its backfill. With OpList it returns a page of the class's duplicates instead.
+// A batch without a class lists the classes that have such rules. A batch with a class runs one step of that class's
+// backfill. With OpList it returns a page of the class's duplicates instead.
 const Indexes = "indexes"
 
 // OpRescan restarts the backfill of a class in the part [Indexes].
@@ -24,7 +24,7 @@ type IndexStatus struct {
 	Duplicates []data.Duplicate `json:"duplicates,omitempty"`
 }
 
-// indexes carries out a batch of [Indexes].
+// indexes handles a batch of [Indexes].
 func (t *taking) indexes(ctx context.Context, b *Batch) (_ *Answer, err error) {
 	status := &t.answer.Indexes
 	switch indexer, ok := t.host.Objects().(data.Indexer); {
@@ -33,7 +33,7 @@ func (t *taking) indexes(ctx context.Context, b *Batch) (_ *Answer, err error) {
 	case !ok: // this store has no indexes
 	case b.Class == "":
 		if status.Classes, err = indexer.ConstrainedClasses(ctx, t.app); err == nil && !b.Compare {
-			err = indexer.StartBackfill(ctx, t.app, status.Classes, false) // one wait for all classes
+			err = indexer.StartBackfill(ctx, t.app, status.Classes, false) // wait once for all classes
 		}
 	case b.Op == OpList:
 		status.Duplicates, t.answer.Next, err = indexer.Duplicates(ctx, t.app, b.Class, b.After, b.Compare)
@@ -50,7 +50,7 @@ func (t *taking) indexes(ctx context.Context, b *Batch) (_ *Answer, err error) {
 	return &t.answer, nil
 }
 
-// reserveNumbers keeps the auto-increment numbers of a batch's rows from being assigned here.
+// reserveNumbers prevents the cluster from assigning the auto-increment numbers that a batch's rows use.
 func (t *objects) reserveNumbers(ctx context.Context, b *Batch) error {
 	if indexer, ok := t.host.Objects().(data.Indexer); ok && !b.Compare {
 		return indexer.ReserveNumbers(ctx, t.app, b.Class, b.Items)

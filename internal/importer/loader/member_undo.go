@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// A restored member of a role or relation counts as added here. So no import removes it again, until
-// the source has had it once more.
+// removedHere is the reason for not restoring a member of a role or relation. A restored member counts as added
+// locally, so no import removes it again until it has reappeared in the source.
 
 const removedHere = "the member has been removed here since"
 
@@ -24,7 +24,8 @@ func (t *objects) recordMembership(ctx context.Context, role string, who data.Pl
 	return t.record(ctx, &undo.Record{Kind: undo.Role, Class: who.Class, ID: who.ID, Role: role}, change)
 }
 
-// recordMembers precedes the deletion of a role. Its members still name it then, but later imports clean that up.
+// recordMembers journals a role's members before the role is deleted. The members still refer to the role afterwards,
+// but later imports clean that up.
 func (t *objects) recordMembers(ctx context.Context, role string) error {
 	members, err := classes.NewRoster(t.store).Members(ctx, t.app, role)
 	errs := make([]error, len(members))
@@ -37,7 +38,7 @@ func (t *objects) recordMembers(ctx context.Context, role string) error {
 func (t *objects) revertMembership(ctx context.Context, who data.Place, r *undo.Record, dryRun bool) (result reversal, err error) {
 	role, err := t.store.Get(ctx, t.rolePlace(r.Role), data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) {
-		if !dryRun { // which has not restored the role
+		if !dryRun { // a dry run has not restored the role
 			result.kept = []merge.Kept{{Before: jsonOf(r.Role), Why: NoRole}}
 		}
 		return result, nil
@@ -96,7 +97,7 @@ func (t *objects) revertRelations(ctx context.Context, at data.Place, r *undo.Re
 	return result, err
 }
 
-// restore adds members, except for those that were imported or restored again, and then removed here.
+// restore adds members. It skips those that were imported or restored again, and then removed locally.
 func (c *relationColumn) restore(ids []string, repeated bool) (added int, removed []string) {
 	for _, id := range ids {
 		switch {
@@ -119,8 +120,8 @@ func (r *reversal) noteMembers(at data.Place, column string, added int, removed 
 	}
 }
 
-// revertLocalMembers gives an object that was deleted and imported again the roles and the members of
-// relations that had been added here.
+// revertLocalMembers restores the locally added roles and relation members of an object that was deleted and then
+// imported again.
 func (t *objects) revertLocalMembers(ctx context.Context, at data.Place, r *undo.Record, dryRun bool, result *reversal) (failed error) {
 	add := func(more reversal, err error) {
 		result.restored, result.kept, failed = append(result.restored, more.restored...), append(result.kept, more.kept...), cmp.Or(failed, err)

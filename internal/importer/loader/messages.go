@@ -21,14 +21,14 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// item is a message as the REST API lists it.
+// item is a message in the format of LeanCloud's REST API.
 type item struct {
 	ID           string   `json:"msg-id"`
 	Conversation string   `json:"conv-id"`
-	To           string   `json:"to"` // the conversation, where conv-id is an internal key; or a service
+	To           string   `json:"to"` // a service, or the conversation if conv-id is an internal key
 	From         string   `json:"from"`
 	Timestamp    int64    `json:"timestamp"`
-	Original     int64    `json:"original-timestamp"` // of what was brought in late where it comes from
+	Original     int64    `json:"original-timestamp"` // the original time, if the source had itself imported the message
 	Data         *string  `json:"data"`
 	Binary       bool     `json:"bin"`
 	PatchedAt    int64    `json:"patch-timestamp"`
@@ -37,22 +37,21 @@ type item struct {
 	Mentions     []string `json:"mention-client-ids"`
 }
 
-// earliest is a time before all messages, in milliseconds since 1970. What is below it
-// counts something else.
+// earliest is a time before all messages, in Unix milliseconds. A smaller timestamp must be in another unit.
 const earliest = 100_000_000_000
 
 // line is a message of a batch.
 type line struct {
 	item         int
 	conversation wire.ConversationID
-	to           wire.ConversationID // if it is not the same
-	ofService    bool                // it is to a service, and may be for one user alone
-	threadUser   wire.UserID         // of a line of [Threads]
-	note         string              // what of it is not imported
+	to           wire.ConversationID // set only if it differs from conversation
+	ofService    bool                // the message is addressed to a service, and may be for a single user
+	threadUser   wire.UserID         // for a line of [Threads]
+	note         string              // describes what is not imported
 	message      state.ImportedMessage
 }
 
-// readMessage reads a message.
+// readMessage parses a message.
 func readMessage(text []byte) (line, error) {
 	var m item
 	if !m.read(text) {
@@ -70,8 +69,8 @@ func readMessage(text []byte) (line, error) {
 	return m.line()
 }
 
-// dataOf reads the content of a message, which some tools write as JSON instead of a string
-// that holds JSON. It returns nil if there is none.
+// dataOf returns the content of a message, or nil if there is none. Some tools write the content as JSON instead of
+// as a string that holds JSON.
 func dataOf(value json.RawMessage) *string {
 	if value == nil || string(value) == "null" {
 		return nil
@@ -83,8 +82,8 @@ func dataOf(value json.RawMessage) *string {
 	return &text
 }
 
-// read reads a message as nearly all are, in a third of the time that json.Unmarshal takes. It
-// returns false for one that is written in another way, and may have read a part of it then.
+// read is the fast path for the form that nearly all messages have. It takes a third of the time of json.Unmarshal.
+// It returns false for any other form, and may then leave m partly filled.
 func (m *item) read(text []byte) bool {
 	for name, value := range jsontext.Members(text) {
 		ok := true
@@ -147,7 +146,7 @@ func (m *item) line() (line, error) {
 	return l, l.body(m)
 }
 
-// body reads what the message says.
+// body decodes the content of the message.
 func (l *line) body(m *item) error {
 	if m.Data == nil && !m.Recalled {
 		return errors.New("it has no data")
@@ -162,7 +161,7 @@ func (l *line) body(m *item) error {
 		}
 		l.message.ContentType = ask.BinaryContent
 	}
-	if bytes.Contains(l.message.Body, []byte("-127")) { // the type of a recalled one, which is seldom there
+	if bytes.Contains(l.message.Body, []byte("-127")) { // the type of a recalled message, which is rare
 		kind, ok := ask.TypeOf(l.message.Body)
 		l.message.Recalled = l.message.Recalled || ok && kind == ask.Recalled
 	}
@@ -175,8 +174,7 @@ func (l *line) body(m *item) error {
 	return nil
 }
 
-// messages takes messages. Those of one conversation come one after another, and those
-// of several side by side.
+// messages imports messages. It imports those of one conversation in order, and different conversations concurrently.
 func (t *taking) messages(ctx context.Context, b *Batch) {
 	take := t.history
 	if b.Compare {
@@ -186,7 +184,7 @@ func (t *taking) messages(ctx context.Context, b *Batch) {
 	tasks.ForEach(len(all), sideBySide, func(i int) { take(ctx, all[i]) })
 }
 
-// withoutErased drops the messages and the mentions of users who were erased here.
+// withoutErased drops the messages and the mentions of users who were erased in this cluster.
 func (t *taking) withoutErased(ctx context.Context, lines []line) []line {
 	users := userSet{}
 	for i := range lines {
@@ -204,7 +202,7 @@ func (t *taking) withoutErased(ctx context.Context, lines []line) []line {
 	return slices.DeleteFunc(lines, func(l line) bool { return t.skipErased(l.item, erased[l.message.From] || erased[l.threadUser], err) })
 }
 
-// byConversation reads messages, and leaves those of each conversation in their order.
+// byConversation parses messages and groups them by conversation, keeping their order.
 func (t *taking) byConversation(ctx context.Context, items []json.RawMessage) (all [][]line) {
 	lines := make([]line, 0, len(items))
 	for i, text := range items {
@@ -231,9 +229,9 @@ func (t *taking) byConversation(ctx context.Context, items []json.RawMessage) (a
 	return all
 }
 
-// address finds the conversation of messages whose to is not their conv-id. LeanCloud may list an
-// internal key as conv-id, and the conversation as to. If to is a service, the message may be for
-// one user alone, so it never goes into the log that all subscribers read.
+// address resolves the conversation of messages whose "to" differs from their "conv-id". LeanCloud may list an
+// internal key as "conv-id", and the conversation as "to". If "to" is a service, the message may be for a single
+// user, so it never goes into the log that all subscribers read.
 func (t *taking) address(ctx context.Context, lines []line) []line {
 	ids := map[string]bool{}
 	for i := range lines {
@@ -252,7 +250,7 @@ func (t *taking) address(ctx context.Context, lines []line) []line {
 	for i := range lines {
 		l := &lines[i]
 		switch preset, here := presets[l.to]; {
-		case !here: // then conv-id may still be one
+		case !here: // conv-id may still be a conversation
 		case preset == state.PresetSystem:
 			l.ofService = true
 		default:
@@ -262,7 +260,7 @@ func (t *taking) address(ctx context.Context, lines []line) []line {
 	return lines
 }
 
-// presets returns the kinds of those conversations that are here.
+// presets returns the presets of the conversations that exist.
 func (t *taking) presets(ctx context.Context, ids []string) (map[wire.ConversationID]state.Preset, error) {
 	conversations := make([]wire.ConversationID, len(ids))
 	for i, id := range ids {
@@ -285,10 +283,11 @@ func (t *taking) presets(ctx context.Context, ids []string) (map[wire.Conversati
 	return presets, nil
 }
 
-// commandBytes is about how much one command brings in.
+// commandBytes is the approximate size of the messages in one command.
 const commandBytes = 64 << 10
 
-// history takes messages of one conversation, up to the first that cannot be taken now.
+// history imports the messages of one conversation in order. After a temporary failure, it marks all remaining
+// messages for a retry.
 func (t *taking) history(ctx context.Context, lines []line) {
 	lines = t.allowedMessages(ctx, lines)
 	for most := state.MaxImported; len(lines) > 0; {
@@ -307,7 +306,7 @@ func (t *taking) history(ctx context.Context, lines []line) {
 		case !unfit(err):
 			t.failed(err, itemsOf(lines)...)
 			return
-		case n > 1: // the others are taken
+		case n > 1: // bisect, so that the valid messages are imported
 			most = n / 2
 			continue
 		default:
@@ -325,7 +324,7 @@ func itemsOf(lines []line) []int {
 	return items
 }
 
-// came counts what came of a command.
+// came records the result of a command for its lines.
 func (t *taking) came(lines []line, result *kernel.Result) {
 	if result.Refusal != kernel.None {
 		for _, l := range lines {

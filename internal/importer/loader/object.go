@@ -9,19 +9,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// object is a document by the exact names of its columns.
+// object is a JSON object. Unlike the fields of a struct, its column names match case-sensitively.
 type object map[string]json.RawMessage
 
 func (o object) text(column string) string {
 	var s string
-	_ = json.Unmarshal(o[column], &s) // else it is none
+	_ = json.Unmarshal(o[column], &s) // any other value counts as ""
 	return s
 }
 
-// has tells whether a column has a value other than null.
+// has reports whether a column has a value other than null.
 func (o object) has(column string) bool { return o[column] != nil && string(o[column]) != "null" }
 
-// flag reads true or false, also as a string. A missing column is false.
+// flag parses true or false, which may be quoted. A missing column is false.
 func (o object) flag(column string) (bool, error) {
 	switch text := string(bytes.Trim(o[column], `"`)); text {
 	case "true", "false", "null", "":
@@ -31,13 +31,13 @@ func (o object) flag(column string) (bool, error) {
 	}
 }
 
-// number reads a whole number that is not negative, also as a string. A missing column is 0.
+// number parses a non-negative integer, which may be quoted. A missing column is 0.
 func (o object) number(column string) (int64, error) {
 	if !o.has(column) {
 		return 0, nil
 	}
 	var n json.Number
-	_ = json.Unmarshal(o[column], &n) // then it is empty, and no float
+	_ = json.Unmarshal(o[column], &n) // on an error n stays empty, and Float64 fails
 	f, err := n.Float64()
 	if err != nil || f < 0 || f > 1<<53 || f != math.Trunc(f) {
 		return 0, fmt.Errorf("its %s is %.60s, which is no whole number from 0 up", column, o[column])
@@ -45,7 +45,7 @@ func (o object) number(column string) (int64, error) {
 	return int64(f), nil
 }
 
-// users reads a list of ids, and counts those that no user can have.
+// users parses a list of user IDs. It skips and counts the invalid ones.
 func (o object) users(column string) (users []wire.UserID, invalid int, err error) {
 	var all []json.RawMessage
 	if o.has(column) && json.Unmarshal(o[column], &all) != nil {

@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// objectLedgers are listed one class at a time: that of the objects, of the owners of relations, or
-// of the members of roles.
+// objectLedgers are listed one class at a time. The class is that of the objects, of the relations' owners, or of the
+// roles' members.
 var objectLedgers = map[string]*ledger{ //nolint:gochecknoglobals // a table
 	Objects:     {func(o object) string { return o.text(leandoc.ColumnID) }, (*taking).listObjects, (*taking).retractObjects},
 	Relations:   {relationKey, (*taking).listRelations, (*taking).retractRelations},
@@ -25,7 +25,7 @@ var objectLedgers = map[string]*ledger{ //nolint:gochecknoglobals // a table
 }
 
 const (
-	// A page of entries ends after pageObjects, or with the object that takes it past pageEntries.
+	// A page of entries ends after pageObjects objects, or with the object that makes it exceed pageEntries entries.
 	pageObjects, pageEntries = 1000, 5000
 
 	keySeparator = "\x00" // between the parts of a key
@@ -34,7 +34,7 @@ const (
 	signOutTimeout = 5 * time.Second
 )
 
-// scanClass returns the entries of a page of objects, which have their secrets and roles but no other columns.
+// scanClass returns the entries of a page of objects. It reads only the objects' secrets and roles.
 func (t *taking) scanClass(ctx context.Context, b *Batch, where string, entriesOf func(*data.Object) ([]Entry, error)) (entries []Entry, next string, err error) {
 	found, err := t.host.Objects().Find(ctx, &data.Search{
 		App: t.app, Class: b.Class, By: data.Asker{Node: true}, Where: []byte(where), Order: leandoc.ColumnID, After: b.After,
@@ -55,7 +55,8 @@ func (t *taking) scanClass(ctx context.Context, b *Batch, where string, entriesO
 	return entries, next, nil
 }
 
-// listObjects also has an entry without a key for each object that was created here.
+// listObjects lists the imported objects. It also returns an entry without a key for each object that was created
+// locally.
 func (t *taking) listObjects(ctx context.Context, b *Batch) ([]Entry, string, error) {
 	return t.scanClass(ctx, b, "", func(o *data.Object) ([]Entry, error) {
 		from, imported := merge.ProvenanceOf(o)
@@ -108,8 +109,8 @@ func (t *objects) retractObject(ctx context.Context, importer *merge.Importer, b
 	return nil
 }
 
-// signOut ends the messaging sessions of an account whose session token is no longer valid. It outlives
-// the request, because a repeated batch finds nothing to change.
+// signOut ends the messaging sessions of an account whose session token is no longer valid. It ignores the request's
+// cancellation, because a retried batch would find nothing to change, and would not call it again.
 func (t *objects) signOut(ctx context.Context, id string) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), signOutTimeout)
 	defer cancel()
@@ -119,8 +120,8 @@ func (t *objects) signOut(ctx context.Context, id string) error {
 	return nil
 }
 
-// whyMissing replaces data.ErrNotFound by the error for a deleted object, if the object was deleted
-// or the line that names it is superseded.
+// whyMissing replaces data.ErrNotFound with the error for a deleted object, if the object was deleted or the line
+// that names it is superseded.
 func (t *objects) whyMissing(ctx context.Context, at data.Place, err error, superseded int64) error {
 	if !errors.Is(err, data.ErrNotFound) {
 		return err

@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// record makes a change after storing what undoes it.
+// record stores an undo record, and then makes the change.
 func (t *objects) record(ctx context.Context, r *undo.Record, change func() error) error {
 	if t.importID == 0 {
 		return change()
@@ -29,7 +29,7 @@ func (t *objects) record(ctx context.Context, r *undo.Record, change func() erro
 	return t.journal().Write(ctx, t.importID, r, change)
 }
 
-// recordSave is record for a save.
+// recordSave is like record, for a change that is a save.
 func (t *objects) recordSave(ctx context.Context, kind undo.Kind, lost merge.Values, s *data.Save) error {
 	save := func() error {
 		_, err := t.store.Save(ctx, s)
@@ -41,7 +41,7 @@ func (t *objects) recordSave(ctx context.Context, kind undo.Kind, lost merge.Val
 	return t.record(ctx, &undo.Record{Kind: kind, Class: s.Class, ID: s.ID, Snapshot: merge.Snapshot{Columns: lost, Version: s.If}}, save)
 }
 
-// run returns what makes an importer record its changes.
+// run returns the [merge.Run] that makes an importer journal its changes.
 func (t *objects) run() merge.Run {
 	if t.importID == 0 {
 		return merge.Run{}
@@ -62,13 +62,14 @@ func (t *objects) recordObject(ctx context.Context, o *data.Object, s *merge.Sna
 	return err
 }
 
-// reversal is what came of an undo record.
+// reversal is the outcome of undoing a record.
 type reversal struct {
-	restored []string // for people
+	restored []string // text for the report
 	kept     []merge.Kept
 }
 
-// reverters undo the kinds of records. Each is called again after data.ErrCondition.
+// reverters has the undo function for each kind of record. A function is called again if it returns
+// data.ErrCondition.
 var reverters = map[undo.Kind]func(t *objects, ctx context.Context, at data.Place, r *undo.Record, dryRun bool) (reversal, error){ //nolint:gochecknoglobals // a table
 	undo.Object:    (*objects).revertObject,
 	undo.Relations: (*objects).revertRelations,
@@ -114,7 +115,7 @@ func (t *objects) undoRecord(ctx context.Context, r *undo.Record, dryRun bool) e
 	return t.journal().Settle(ctx, r, result.kept)
 }
 
-// revert turns the errors that a retry would get again into conflicts.
+// revert undoes a record. It converts errors that a retry would repeat into conflicts.
 func (t *objects) revert(ctx context.Context, r *undo.Record, dryRun bool) (result reversal, err error) {
 	at, revert := data.Place{App: t.app, Class: r.Class, ID: r.ID}, reverters[r.Kind]
 	if revert == nil {
@@ -159,11 +160,11 @@ func (t *objects) revertObject(ctx context.Context, at data.Place, r *undo.Recor
 	return result, err
 }
 
-// reconnect updates what depends on a restored object, also if an interrupted undo has restored it.
+// reconnect updates what depends on a restored object, even if an interrupted undo has already restored the object.
 func (t *objects) reconnect(ctx context.Context, at data.Place, r *undo.Record, reverted *merge.Reversal) error {
 	_, retained := r.Content()
 	switch from, _ := merge.ProvenanceOf(reverted.Object); {
-	case retained && reverted.Object.Columns[files.ColumnContent] == nil: // its row was imported again without it
+	case retained && reverted.Object.Columns[files.ColumnContent] == nil: // its row was imported again without the content
 		_, err := t.store.Save(ctx, &data.Save{
 			Place: at, By: data.Asker{Node: true}, If: reverted.Object.Version, Updated: reverted.Object.Updated,
 			Changes: []data.Change{{Path: files.ColumnContent, Op: jsonop.Set, Value: r.Columns[files.ColumnContent]}},

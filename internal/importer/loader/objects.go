@@ -21,14 +21,14 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// objects takes what package data keeps.
+// objects imports the parts that package data stores.
 type objects struct {
 	*taking
 
 	store data.Store
 }
 
-// readRow reads an object of a class.
+// readRow parses an object of a class.
 func (t *objects) readRow(class string, text []byte) (*merge.Row, error) {
 	var o object
 	if err := json.Unmarshal(text, &o); err != nil {
@@ -52,14 +52,14 @@ func (t *objects) readRow(class string, text []byte) (*merge.Row, error) {
 	return row, nil
 }
 
-// rulesOf says how the rows of a batch are merged.
+// rulesOf returns the merge rules for the rows of a batch.
 func (t *objects) rulesOf(ctx context.Context, b *Batch) (merge.Rules, error) {
 	rules := merge.Rules{Unique: uniqueAmong(classes.Unique(b.Class)...)}
 	switch b.Class {
 	case people.Class:
 		unlisted := false
 		if !b.Compare {
-			unlisted, _ = classes.NewRoster(t.store).Unlisted(ctx, t.app, b.Class, idsOf(b)) // else the first one who asks looks for it
+			unlisted, _ = classes.NewRoster(t.store).Unlisted(ctx, t.app, b.Class, idsOf(b)) // on an error, the first request that needs the roles looks them up
 		}
 		rules = people.ImportRules(unlisted)
 	case files.Class:
@@ -112,7 +112,7 @@ func uniqueAmong(columns ...string) func(string) string {
 	}
 }
 
-// take imports objects of a class. Package merge says what becomes of one that is here already.
+// take imports objects of a class. Package merge decides what happens to an object that already exists.
 func (t *objects) take(ctx context.Context, b *Batch) {
 	importer, err := t.prepare(ctx, b)
 	if err != nil {
@@ -154,7 +154,7 @@ func (t *objects) take(ctx context.Context, b *Batch) {
 	})
 }
 
-// valueTaken names the object that has the unique value for which a row was refused.
+// valueTaken reports which object has the unique value that caused a row to be refused.
 func (t *objects) valueTaken(ctx context.Context, item int, row *merge.Row, taken *data.TakenError) {
 	holder, err := t.store.Holder(ctx, data.Place{App: t.app, Class: row.Place.Class}, taken.Column, taken.Value, data.Asker{Node: true})
 	if err != nil {
@@ -164,7 +164,7 @@ func (t *objects) valueTaken(ctx context.Context, item int, row *merge.Row, take
 		"it is not imported, because "+holder.ID+" has that value here: change the value in one of them, or delete one, and import again")
 }
 
-// describe adds to the row of an item what the batch knows about its source.
+// describe copies what the batch knows about its source into an item's row.
 func (b *Batch) describe(row *merge.Row, item int) {
 	row.Taken, row.Known, row.Exists, row.Superseded = b.Origin.Taken, slices.Contains(b.Known, item), b.Existing, b.supersededAt(item)
 	row.Keep, row.Protect = b.Keep, b.Op == OpProtected
@@ -208,8 +208,8 @@ func (t *objects) differences(item int, b *Batch, row *merge.Row, result *merge.
 	}
 }
 
-// FitObject returns the row of a large object as a batch can carry it. If the object is far too
-// large to be stored, the error names it. The row is a JSON object.
+// FitObject shrinks the row of a large object so that it fits in a batch. The row must be a JSON object. If the
+// object is far too large to be stored, FitObject returns an error that names it.
 func FitObject(class string, row []byte) ([]byte, error) {
 	if row = jsontext.Minify(row); len(row) <= 2*document.MaxObjectBytes { // the node decides
 		return row, nil
@@ -223,10 +223,10 @@ func FitObject(class string, row []byte) ([]byte, error) {
 	return nil, named(class, id, fmt.Errorf("%w: it has %d bytes, and the limit is 1 MiB: keep large values in files", data.ErrTooLarge, len(row)))
 }
 
-// named says which object an error is about, so that each one is listed in the report.
+// named adds an object's class and ID to an error, so that the report lists each object separately.
 func named(class, id string, err error) error { return fmt.Errorf("%s %.64s: %w", class, id, err) }
 
-// idsOf returns the ids of a batch's objects. One that cannot be read is refused later.
+// idsOf returns the IDs of a batch's objects. An object that cannot be parsed is refused later.
 func idsOf(b *Batch) (ids []string) {
 	for _, text := range b.Items {
 		var o object
@@ -250,7 +250,7 @@ func (t *objects) object(ctx context.Context, importer *merge.Importer, row *mer
 		if slices.Contains(result.Replaced, columnSession) {
 			err = t.signOut(ctx, row.Place.ID)
 		}
-	case classes.InstallationClass: // also if it is unchanged: the last try may have ended between the two writes
+	case classes.InstallationClass: // even if it is unchanged, because the last attempt may have stopped between the two writes
 		err = classes.NewDevices(t.store).Note(ctx, t.app, result.Object)
 	case files.Class:
 		if result.Object.Columns[columnURL] == nil {
@@ -260,7 +260,7 @@ func (t *objects) object(ctx context.Context, importer *merge.Importer, row *mer
 	return result, err
 }
 
-// merged counts the result of a row. A comparison also says what differs.
+// merged counts the result of a row. In a comparison, it also reports what differs.
 func (t *objects) merged(item int, result *merge.Result, compare bool) {
 	switch {
 	case result.Outcome == merge.Created && compare:
@@ -282,7 +282,7 @@ func (t *objects) merged(item int, result *merge.Result, compare bool) {
 	}
 }
 
-// difference names a column that importing a row would change, the ACL before any other.
+// difference describes one column that importing a row would change. It prefers the ACL.
 func difference(result *merge.Result) string {
 	column := result.Columns[0]
 	if slices.Contains(result.Columns, "ACL") {
@@ -294,8 +294,8 @@ func difference(result *merge.Result) string {
 	return fmt.Sprintf("its %.100s is another one here", column)
 }
 
-// refused says why an object was not taken, or that it is to come again: what the cluster
-// could not do is an error of its own.
+// refused records why an object was not imported. If the error is a failure of the cluster or a timeout, it marks the
+// item for a retry instead.
 func (t *objects) refused(item int, err error) {
 	if _, ok := errors.AsType[*wire.Error](err); ok || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) {
 		t.failed(err, item)
@@ -303,7 +303,7 @@ func (t *objects) refused(item int, err error) {
 	}
 	switch {
 	case errors.Is(err, merge.ErrDeletedHere):
-		t.remark(item, true, DeletedHere) // as taken, or clients of earlier releases would fail
+		t.remark(item, true, DeletedHere) // marked as imported, or clients of earlier releases would fail
 	case errors.Is(err, merge.ErrDeletedThere):
 		t.remark(item, false, DeletedThere)
 	default:
@@ -311,8 +311,8 @@ func (t *objects) refused(item int, err error) {
 	}
 }
 
-// NoRole and NoFile are the remarks about who is in a role that is not here, and about the
-// content of a file whose object is not.
+// NoRole is the remark for a member of a role that does not exist. NoFile is the remark for the content of a file
+// whose object does not exist.
 const (
 	NoRole = "its role is not here"
 	NoFile = "there is no object in _File that names it"

@@ -91,7 +91,8 @@ func (t *taking) retractRelations(ctx context.Context, b *Batch, keys []string) 
 	})
 }
 
-// unrelate removes entries, given with their items, from one owner. It names the removed members by item.
+// unrelate removes entries from the relations of one owner. The parameter items maps each entry's key to its item.
+// The result describes the removed member of each item.
 func (t *objects) unrelate(ctx context.Context, at data.Place, items map[string]int, compare bool) (map[int]string, error) {
 	for {
 		owner, err := t.store.Get(ctx, at, data.Asker{Node: true})
@@ -116,7 +117,7 @@ func (t *objects) unrelate(ctx context.Context, at data.Place, items map[string]
 
 func (e *relationEdit) retract(column string, items map[string]int, removed map[int]string) {
 	c, err := e.column(column)
-	if err != nil { // it was replaced here by another kind of value, so it has no members
+	if err != nil { // it was replaced locally by another kind of value, so it has no members
 		return
 	}
 	retracted := map[string]int{}

@@ -19,19 +19,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// NoOwner is the remark about a member of a relation whose owner has not been imported.
+// NoOwner is the remark for a member of a relation whose owner has not been imported.
 const NoOwner = "the object that has the relation is not here"
 
 const (
-	// secretMembers, followed by a column's name, is the owner's secret that lists the digests of all
-	// members that the source had at the last import. A member that is listed there but is not in the relation was removed here.
+	// secretMembers, followed by a column's name, names a secret of the owner. The secret lists the digests of all
+	// members that the source had at the last import. A member that is listed but not in the relation was removed
+	// locally.
 	secretMembers = "imported."
 	digestBytes   = 6
 
-	// spareBytes of an owner's columns, and of its secrets, are not filled with members. They are left
-	// for the app's edits.
+	// spareBytes is the space that is reserved for the app's edits, both in an owner's columns and in its secrets.
+	// Members do not fill it.
 	spareBytes = 4 << 10
-	// maxQueried is the size of a relation for which every $relatedTo is within the default work limit.
+	// maxQueried is the largest relation for which every $relatedTo query stays within the default work limit.
 	maxQueried = 10_000
 )
 
@@ -98,7 +99,7 @@ func (t *objects) relate(ctx context.Context, at data.Place, members []member, c
 			_, err = t.store.Save(ctx, edit.save(at))
 		}
 		switch {
-		case errors.Is(err, data.ErrCondition): // edited meanwhile
+		case errors.Is(err, data.ErrCondition): // edited concurrently
 			continue
 		case err == nil:
 			t.related(edit, compare)
@@ -134,13 +135,13 @@ func (t *objects) related(e *relationEdit, compare bool) {
 	}
 }
 
-// relationEdit is what a batch changes in the relations of one owner.
+// relationEdit holds the changes that a batch makes to the relations of one owner.
 type relationEdit struct {
 	owner   *data.Object
 	updated int64 // the owner's updatedAt in the source
 	columns map[string]*relationColumn
 
-	columnBytes, secretBytes int // of the owner after the edit, at most
+	columnBytes, secretBytes int // upper bounds on the owner's size after the edit
 
 	changed bool
 	added   []int // items
@@ -182,7 +183,7 @@ func sizeOf(values map[string]json.RawMessage) (size int) {
 	return size
 }
 
-// warn names what limits queries about a relation.
+// warn adds a remark for each limitation of queries on a relation.
 func (e *relationEdit) warn(m member, c *relationColumn) {
 	if len(c.Objects) > maxQueried {
 		e.remarks = append(e.remarks, Remark{Item: m.item, Taken: true, Text: fmt.Sprintf(
@@ -247,7 +248,7 @@ func (e *relationEdit) add(m member) error {
 	return nil
 }
 
-// makeRoom counts the bytes of one more member, or says that the owner is full.
+// makeRoom accounts for the size of one more member. It returns an error if the owner is full.
 func (e *relationEdit) makeRoom(m member, c *relationColumn) error {
 	columns, secrets := e.columnBytes+len(jsonOf(m.id))+1, e.secretBytes+digestBytes*4/3
 	if len(c.imported) == 0 { // the column and the secret themselves
@@ -273,7 +274,7 @@ func (e *relationEdit) save(at data.Place) *data.Save {
 	return s
 }
 
-// jsonOf encodes a value of a type that always can be encoded.
+// jsonOf encodes a value whose encoding cannot fail.
 func jsonOf(value any) json.RawMessage {
 	text, _ := json.Marshal(value)
 	return text

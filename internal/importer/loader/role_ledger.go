@@ -16,16 +16,16 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// broughtAt is the secret in which earlier releases kept a role's updatedAt as imported. They did not
-// record which members they had imported.
+// broughtAt is the secret in which earlier releases stored a role's imported updatedAt. They did not record which
+// members they had imported.
 const broughtAt = "brought"
 
-// roleState is what an import needs to know of a role.
+// roleState is what an import needs to know about a role.
 type roleState struct {
 	name    string
-	updated int64 // in the source
+	updated int64 // the role's updatedAt in the source
 	legacy  bool  // an earlier release has imported it, so any member may be an imported one
-	edited  bool  // and it has been edited here since, so that cannot be decided
+	edited  bool  // a legacy role was edited locally since, so it is unknown which members were imported
 	err     error // data.ErrNotFound if it is missing
 }
 
@@ -39,7 +39,7 @@ func (t *taking) rolePlace(id string) data.Place {
 	return data.Place{App: t.app, Class: classes.RoleClass, ID: id}
 }
 
-// loadRole reads a role into a cache, unless that has it.
+// loadRole returns the state of a role, and caches it.
 func (t *taking) loadRole(ctx context.Context, cache map[string]roleState, id string) roleState {
 	if _, ok := cache[id]; !ok {
 		role, err := t.host.Objects().Get(ctx, t.rolePlace(id), data.Asker{Node: true})
@@ -57,7 +57,7 @@ func (t *objects) upgradeRoles(ctx context.Context, ids []string) error {
 		if err == nil {
 			err = t.upgradeRole(ctx, role)
 		}
-		if err != nil && !errors.Is(err, data.ErrNotFound) && !errors.Is(err, data.ErrCondition) { // then it is edited now
+		if err != nil && !errors.Is(err, data.ErrNotFound) && !errors.Is(err, data.ErrCondition) { // ErrCondition means that the role is edited now
 			return err
 		}
 	}
@@ -158,7 +158,7 @@ func (t *objects) revoke(ctx context.Context, l *membership, compare bool) error
 	return err
 }
 
-// endMembership removes a membership if it was imported, and returns what it was before.
+// endMembership removes a membership if it was imported, and returns its previous state.
 func (t *objects) endMembership(ctx context.Context, l *membership, compare bool) (held, imported bool, err error) {
 	end := func(dryRun bool) error {
 		return classes.NewRoster(t.store).Merge(ctx, l.who, dryRun, func(m *classes.Memberships) {
@@ -172,7 +172,7 @@ func (t *objects) endMembership(ctx context.Context, l *membership, compare bool
 	case err != nil || compare || !imported:
 	case held && l.state.err == nil:
 		err = t.recordMembership(ctx, l.role, l.who, func() error { return end(false) })
-	default: // it was revoked here, or recorded with the deletion of its role
+	default: // it was revoked locally, or journaled with the deletion of its role
 		err = end(false)
 	}
 	return held, imported, err

@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// roleEdited is the remark about a member that is not added to an edited legacy role. It may have
-// been removed on purpose, and adding it again would give it the role's rights back.
+// roleEdited is the remark for a member that is not added to an edited legacy role. The member may have been removed
+// on purpose, and adding it again would give it the role's rights back.
 const roleEdited = "it is not added to its role, because the role has been edited here since it was imported: add it here if it belongs there"
 
 // membership is a line about a member of a role.
@@ -33,7 +33,7 @@ func (t *objects) roleMembers(ctx context.Context, b *Batch) {
 	var lines []membership
 	for i, text := range b.Items {
 		var o object
-		_ = json.Unmarshal(text, &o) // then it names nothing
+		_ = json.Unmarshal(text, &o) // invalid JSON is reported below as missing IDs
 		role, column, id := o.text("role"), o.text("relation"), o.object("item").text(leandoc.ColumnID)
 		if role == "" || id == "" || column != "users" && column != "roles" {
 			t.remark(i, false, "it names no role and member")
@@ -59,7 +59,8 @@ func (t *objects) byMember(ctx context.Context, b *Batch, lines []membership, do
 	}
 }
 
-// placeInRoles adds members to roles, unless they were imported before: those were removed here.
+// placeInRoles adds members to roles. It skips members that were imported before, because any that are missing now
+// were removed locally.
 func (t *objects) placeInRoles(ctx context.Context, b *Batch, lines []membership) {
 	t.byMember(ctx, b, lines, func(lines []membership) {
 		var valid []membership
@@ -81,7 +82,7 @@ func (t *objects) placeInRoles(ctx context.Context, b *Batch, lines []membership
 	})
 }
 
-// placement is what came of a membership.
+// placement is the outcome of importing a membership.
 type placement int
 
 const (
@@ -109,7 +110,8 @@ func (l *membership) place(b *Batch, m *classes.Memberships) placement {
 	return placedNow
 }
 
-// inRoles puts a user or a role into roles, with one change for all: there is one list of them.
+// inRoles adds a user or a role to several roles. It needs only one write, because a member stores its roles in one
+// list.
 func (t *objects) inRoles(ctx context.Context, b *Batch, lines []membership) {
 	who, placed := lines[0].who, make([]placement, len(lines))
 	err := classes.NewRoster(t.store).Merge(ctx, who, b.Compare, func(m *classes.Memberships) {
@@ -151,7 +153,8 @@ func (t *objects) placed(l *membership, how placement) {
 	}
 }
 
-// rolesChanged tells all nodes of it. If it cannot, all items of the batch come again.
+// rolesChanged notifies all nodes that roles have changed. If that fails, it marks all items of the batch for a
+// retry.
 func (t *objects) rolesChanged(ctx context.Context, items int) {
 	if err := classes.NewRoster(t.store).Changed(ctx, t.app); err != nil {
 		for i := range items {

@@ -16,14 +16,14 @@ type UniqueIndex struct {
 	Sparse  bool     `json:"sparse,omitempty"`
 }
 
-// rule returns the index as an entry of a ruleSet. LeanCloud's names contain dots, so the name is
-// made of the columns.
+// rule returns the index as an entry of a ruleSet. LeanCloud's index names contain dots, so the name is built from
+// the columns instead.
 func (x UniqueIndex) rule() (path string, value json.RawMessage) {
 	value, _ = json.Marshal(constraint.Index(x)) // never fails
 	return classes.RuleUnique + "." + strings.ReplaceAll(strings.Join(x.Columns, "+"), ".", "/"), value
 }
 
-// CheckIndexes returns why a class cannot have all of these indexes.
+// CheckIndexes returns an error if a class cannot have all of these indexes.
 func CheckIndexes(class string, indexes []UniqueIndex) error {
 	rules := ruleSet{}
 	for _, x := range indexes {
@@ -33,7 +33,7 @@ func CheckIndexes(class string, indexes []UniqueIndex) error {
 	return classes.CheckRules(class, rules.columns())
 }
 
-// uniqueIndexes translates the unique indexes. Of two on the same columns, the stricter one counts.
+// uniqueIndexes translates the unique indexes. If two have the same columns, the stricter one wins.
 func (s *schemaRules) uniqueIndexes(indexes []UniqueIndex) {
 	s.listsIndexes = indexes != nil
 	if err := CheckIndexes(s.class, indexes); err != nil {
@@ -47,7 +47,7 @@ func (s *schemaRules) uniqueIndexes(indexes []UniqueIndex) {
 	}
 }
 
-// autoIncrement translates that attribute of a column.
+// autoIncrement translates a column's attribute auto_increment.
 func (s *schemaRules) autoIncrement(column string, on bool) {
 	path := classes.RuleAutoIncrement + "." + column
 	if !on {
@@ -61,8 +61,8 @@ func (s *schemaRules) autoIncrement(column string, on bool) {
 	}
 }
 
-// droppedIndexes returns the imported indexes that the source no longer lists. They are not dropped
-// here, because a schema file has no time and may be the older one.
+// droppedIndexes returns the imported indexes that the source no longer lists. The import does not drop them, because
+// a schema file has no timestamp and may be the older one.
 func (m *ruleMerge) droppedIndexes(source *schemaRules) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(m.imported)), func(path string) bool {
 		return !source.listsIndexes || !strings.HasPrefix(path, classes.RuleUnique+".") || source.rules[path] != nil || m.here[path] == nil

@@ -18,9 +18,9 @@ func (s ruleSet) hasPermissions() bool {
 	return slices.ContainsFunc(operations(), func(op string) bool { return s[op] != nil })
 }
 
-// kindOf classifies the change of a rule. It is Replaced if requests that work today would be refused,
-// as when a team freezes its old app. The first permissions of a class, and the rules of a new column,
-// protect rows that are arriving, and so never wait.
+// kindOf classifies the change of a rule. It returns Replaced if requests that work today would be refused, as when a
+// team freezes its old app. The first permissions of a class, and the rules of a new column, protect rows that are
+// being imported, so they are never withheld.
 func (s ruleSet) kindOf(path string, value json.RawMessage) loss.Kind {
 	switch {
 	case s.hasPermissions() && value != nil && s.narrows(path, value):
@@ -32,8 +32,8 @@ func (s ruleSet) kindOf(path string, value json.RawMessage) loss.Kind {
 	}
 }
 
-// classifyRules is kindOf for a column of a _Permission row, which a cluster's export has. The first
-// such row replaces the fields that the export's schemas have just listed.
+// classifyRules is like kindOf, for a column of a _Permission row from a cluster's export. The first such row
+// replaces the fields that the export's schemas have just listed.
 func classifyRules(here merge.Values, column string, value json.RawMessage) loss.Kind {
 	before, _ := flatten(here) // malformed rules lock everybody out already
 	after, _ := flatten(object{column: value})

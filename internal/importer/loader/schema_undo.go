@@ -15,11 +15,11 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// undonePrefix, followed by a path, is the entry among the imported rules with the value whose import was undone.
+// undonePrefix, followed by a path, is the key among the imported rules that holds the value whose import was undone.
 const undonePrefix = "undone:"
 
-// saveRules stores a merge. A new rule of an existing class overwrites a default, such as an open
-// permission. Those that only declare a column or an index are additions.
+// saveRules stores a merge. A new rule of an existing class counts as an overwrite, because it replaces a default
+// such as an open permission. A rule that only declares a column or an index counts as an addition.
 func (t *objects) saveRules(ctx context.Context, m *ruleMerge, at data.Place, old *data.Object) error {
 	stored, _ := flatten(old.Columns) // the merge has read them
 	before, after := ruleSet{}, ruleSet{}
@@ -61,7 +61,7 @@ func (t *objects) revertRules(ctx context.Context, at data.Place, r *undo.Record
 	}
 	var before, after ruleSet // null stands for no rule
 	m := &ruleMerge{imported: ruleSet{}}
-	_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // the rules may have been replaced here
+	_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // the rules may have been replaced locally
 	m.here, err = flatten(old.Columns)
 	if err = cmp.Or(err, json.Unmarshal(r.Columns["before"], &before), json.Unmarshal(r.Columns["after"], &after)); err != nil {
 		return result, fmt.Errorf("%w: %w", data.ErrInvalid, err)

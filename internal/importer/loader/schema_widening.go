@@ -30,7 +30,7 @@ func (s ruleSet) widens(class, path string, value json.RawMessage) bool {
 
 // rulesWiden is [ruleSet.widens] for a column of a _Permission row.
 func rulesWiden(class string, here merge.Values, column string, value json.RawMessage) bool {
-	before, _ := flatten(here) // malformed rules lock everybody out, and any repair is welcome
+	before, _ := flatten(here) // malformed rules lock everybody out, so any repair is allowed
 	old, _ := flatten(object{column: here[column]})
 	after, _ := flatten(object{column: value})
 	paths := slices.AppendSeq(slices.Collect(maps.Keys(old)), maps.Keys(after))

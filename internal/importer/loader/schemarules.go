@@ -17,7 +17,7 @@ import (
 type schemaRules struct {
 	class string
 	rules ruleSet
-	notes []string // what works differently here, but exposes nothing
+	notes []string // describe behaviour that differs in this cluster, but exposes nothing
 	lost  []string // protections that cannot be read or enforced: the import is incomplete
 
 	listsIndexes bool // the source has the indexes of the class
@@ -69,7 +69,7 @@ func (s *schemaRules) lose(format string, args ...any) {
 	s.lost = append(s.lost, fmt.Sprintf(format, args...))
 }
 
-// add keeps a rule if the class can have it, and otherwise says why not.
+// add adds a rule, or returns an error if the class cannot have it.
 func (s *schemaRules) add(path string, value json.RawMessage) error {
 	err := classes.CheckRules(s.class, ruleSet{path: value}.columns())
 	if err == nil {
@@ -78,7 +78,7 @@ func (s *schemaRules) add(path string, value json.RawMessage) error {
 	return err
 }
 
-// permission translates who may do one operation.
+// permission translates the permission for one operation.
 func (s *schemaRules) permission(op string, value json.RawMessage) {
 	if op == "add_fields" {
 		op = classes.OpAddFields
@@ -102,7 +102,7 @@ func (s *schemaRules) permission(op string, value json.RawMessage) {
 	case err == nil && len(who) > 0:
 		s.explain(op, who)
 	case err == nil:
-	case classes.CheckRules(s.class, object{op: json.RawMessage(`{"*":true}`)}) == nil: // the fault is in a name, and no rule would admit everybody
+	case classes.CheckRules(s.class, object{op: json.RawMessage(`{"*":true}`)}) == nil: // a name is invalid, and omitting the rule would admit everybody
 		s.rules[op] = json.RawMessage("{}")
 		s.lose("%s is closed to clients because its permission cannot be read: %v", op, err)
 	default:
@@ -110,7 +110,7 @@ func (s *schemaRules) permission(op string, value json.RawMessage) {
 	}
 }
 
-// explain notes a granted permission that the operator should look at.
+// explain adds a note about a granted permission that the operator should review.
 func (s *schemaRules) explain(op string, who map[string]bool) {
 	const open = "clients reach its REST routes only with the setting leanmessage.rest.open"
 	switch {
@@ -123,8 +123,8 @@ func (s *schemaRules) explain(op string, who map[string]bool) {
 	}
 }
 
-// grantees reads a permission such as {"*": false, "roles": ["admin"], "users": ""}. With an error it
-// returns one that admits nobody.
+// grantees parses a permission such as {"*": false, "roles": ["admin"], "users": ""}. On an error it returns a
+// permission that admits nobody.
 func grantees(value json.RawMessage) (map[string]bool, error) {
 	var permission object
 	if json.Unmarshal(value, &permission) != nil {
@@ -151,7 +151,7 @@ func grantees(value json.RawMessage) (map[string]bool, error) {
 	return who, nil
 }
 
-// addNames reads a list of users or roles. Older exports have a string with commas.
+// addNames parses a list of users or roles. Older exports have a comma-separated string.
 func addNames(who map[string]bool, prefix string, value json.RawMessage) error {
 	var names []string
 	var text string
@@ -197,7 +197,7 @@ func (s *schemaRules) column(name string, value json.RawMessage) {
 	}
 }
 
-// columnType translates the type of one of the app's own columns. The server checks its own.
+// columnType translates the type of a column that the app has defined. The server checks the built-in columns itself.
 func (s *schemaRules) columnType(name string, value json.RawMessage) {
 	var t leandoc.ColumnType
 	own := !classes.ServerColumn(name) && name != "ACL" && !slices.Contains(classes.BuiltinColumns(s.class), name)
@@ -213,12 +213,12 @@ func (s *schemaRules) columnType(name string, value json.RawMessage) {
 	}
 }
 
-// isSet tells whether an attribute is on. An unexpected value counts as on, which is the safe side.
+// isSet reports whether an attribute is on. To be safe, an unexpected value counts as on.
 func isSet(value json.RawMessage) bool {
 	return !slices.Contains([]string{"", "null", "false", `"false"`, "0", `""`}, string(value))
 }
 
-// flag puts a column into a list, or takes it out.
+// flag adds a column to the list of a rule, or removes it.
 func (s *schemaRules) flag(rule, column string, on bool) {
 	if !on {
 		s.rules[rule+"."+column] = nil
@@ -236,7 +236,7 @@ func (s *schemaRules) flag(rule, column string, on bool) {
 	}
 }
 
-// defaultACL translates the ACL of new objects. One that cannot be read becomes one that admits nobody.
+// defaultACL translates the default ACL of new objects. An unreadable ACL is replaced by one that admits nobody.
 func (s *schemaRules) defaultACL(value json.RawMessage) {
 	if value = unquoted(value); !isSet(value) {
 		return
@@ -267,8 +267,8 @@ func (s *schemaRules) defaultValue(column, kind string, value json.RawMessage) {
 	}
 }
 
-// unquoted returns the JSON inside a string, which is how LeanCloud's console sends defaults; an empty string
-// is no value. Anything else stays as it is.
+// unquoted returns the JSON inside a string, which is how LeanCloud's console sends defaults. It returns nil for an
+// empty string, and any other value unchanged.
 func unquoted(value json.RawMessage) json.RawMessage {
 	var text string
 	switch {
@@ -293,7 +293,7 @@ func (s *schemaRules) more(more object) {
 			if kind := more.text(key); kind != "normal" {
 				s.note("it is an ordinary class here, not one of the type %.32q", kind)
 			}
-		case "name", "className", "_id", "id", "rows_count", "createdAt", "updatedAt": // they only describe it
+		case "name", "className", "_id", "id", "rows_count", "createdAt", "updatedAt": // metadata only
 		default:
 			s.note("%.64q is not imported", key)
 		}

@@ -25,12 +25,12 @@ import (
 // in _Permission/<class>. It changes only the rules that it mentions, and none that was set here.
 const Schemas = "schemas"
 
-// secretImported is the secret of a class's rules that holds them as they were last imported. A rule
-// that differs from it was set here.
+// secretImported is the secret that holds a class's rules as they were last imported. A rule that differs from it was
+// set locally.
 const secretImported = "imported"
 
-// ruleSet holds rules in the smallest units that an import can change, by path: "find", "defaultACL",
-// "hidden.mail" (true) or "defaults.likes". A nil value says that the source has no such rule.
+// ruleSet holds rules by path, in the smallest units that an import can change. Examples are "find", "defaultACL",
+// "hidden.mail" (whose value is true) and "defaults.likes". A nil value means that the source has no such rule.
 type ruleSet map[string]json.RawMessage
 
 // flatten returns the rules in the columns of a _Permission object. An error says that a list or
@@ -91,20 +91,20 @@ func (s ruleSet) columns() object {
 // ruleMerge is the three-way merge of a source's rules into those of a class.
 type ruleMerge struct {
 	here, imported ruleSet  // both as they are after the merge
-	changed        []string // paths whose value changes here
-	replaced       []string // of those, the ones that an earlier import had set
-	kept           []string // paths that were set here and differ from the source
+	changed        []string // paths whose stored value changes
+	replaced       []string // the changed paths that an earlier import had set
+	kept           []string // paths that were set locally and differ from the source
 
 	limit    loss.Kind       // see [Batch.Keep]
-	withheld merge.Overwrite // the changes that it forbids
+	withheld merge.Overwrite // the changes that limit forbids
 
 	class    string
 	protect  bool     // see [OpProtected]
-	widening []string // the paths that it withholds
+	widening []string // the paths that protect withholds
 }
 
 func (m *ruleMerge) apply(source ruleSet) {
-	// Whoever restricted new columns here has chosen the list of fields too.
+	// If new columns were restricted locally, the list of fields was chosen locally too.
 	add := m.here[classes.OpAddFields]
 	ownFields := add != nil && !merge.Equal(add, m.imported[classes.OpAddFields]) && !merge.Equal(add, source[classes.OpAddFields])
 	before := maps.Clone(m.imported)
@@ -134,8 +134,8 @@ func (m *ruleMerge) apply(source ruleSet) {
 	}
 }
 
-// save returns what stores the merge, provided that the object is still the old one. A schema has no time, so
-// the object keeps its own: otherwise it would look newer than a row of _Permission from another cluster.
+// save returns the save that stores the merge, provided that the object has not changed. A schema has no timestamp,
+// so the object keeps its updatedAt. Otherwise it would look newer than a row of _Permission from another cluster.
 func (m *ruleMerge) save(at data.Place, old *data.Object) *data.Save {
 	imported, _ := json.Marshal(m.imported) // they were read as JSON
 	s := &data.Save{Place: at, By: data.Asker{Node: true}, If: old.Version, Updated: old.Updated, Secrets: object{secretImported: imported}}
@@ -180,7 +180,7 @@ func (t *objects) schemas(ctx context.Context, b *Batch) {
 		t.overwrites(i, "rules of "+source.class, m.withheld)
 		t.overwrites(i, "rules of "+source.class, merge.Overwrite{Columns: m.widening, Widens: len(m.widening) > 0})
 		switch {
-		case len(source.lost) > 0: // its remark counts it as left
+		case len(source.lost) > 0: // its remark counts it as not imported
 		case len(m.changed) == 0:
 			t.count(0, 1, 0)
 		case existed:
@@ -191,8 +191,8 @@ func (t *objects) schemas(ctx context.Context, b *Batch) {
 	}
 }
 
-// mergeRules merges a source into the stored rules of its class, and tells whether the class had any.
-// It starts again if they change meanwhile.
+// mergeRules merges a source into the stored rules of its class, and reports whether the class had any. It retries if
+// the rules change concurrently.
 func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare bool) (m *ruleMerge, existed bool, err error) {
 	at := data.Place{App: t.app, Class: classes.PermissionClass, ID: source.class}
 	for ctx.Err() == nil {
@@ -207,7 +207,7 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 		if m.here, err = flatten(old.Columns); err != nil {
 			return nil, false, err
 		}
-		_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // else nothing was imported yet
+		_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // absent before the first import
 		if m.apply(m.withoutUndone(source.rules)); !compare && len(m.changed) > 0 {
 			err = t.saveRules(ctx, m, at, old)
 		} else if !compare && old.Version == 0 && source.class[0] != '_' { // the schema has no rule
@@ -220,7 +220,7 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 	return nil, false, ctx.Err()
 }
 
-// reportRules names what does not apply here as the source has it.
+// reportRules adds remarks for the rules that differ from the source's, or that replace earlier ones.
 func (t *objects) reportRules(item int, source *schemaRules, m *ruleMerge, compare bool) {
 	say := func(taken bool, prefix, separator string, list []string) {
 		if len(list) > 0 {

@@ -16,19 +16,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OfThread is the remark about a message that a service and one user have said to each
-// other, in the list of all messages: it does not say who the user was.
+// OfThread is the remark for a message between a service and one user that comes from the list of all messages. That
+// list does not name the user.
 const OfThread = "it is between a service and one of its users: lists/threads would say whom"
 
-// thread is what one user sees of a service, in the order of the lines.
+// thread holds the messages of a service that one user sees, in the order of the lines.
 type thread struct {
 	service wire.ConversationID
 	user    wire.UserID
 	lines   []line
 }
 
-// threads takes what single users see of services. What was said to all subscribers is
-// in the service's own log, and the rest in a thread with the user.
+// threads imports the messages of services as individual users see them. Messages to all subscribers are in the
+// service's own log. The others go into a thread with the user.
 func (t *taking) threads(ctx context.Context, items []json.RawMessage, compare bool) {
 	type owner struct {
 		service wire.ConversationID
@@ -74,7 +74,7 @@ func readThread(text []byte) (thread, line, error) {
 	return of, l, err
 }
 
-// readSaid reads an object of the class _SysMessage: what a user has said to a service.
+// readSaid parses an object of the class _SysMessage, which is a message from a user to a service.
 func readSaid(o object) (thread, line, error) {
 	of := thread{service: wire.ConversationID(o.object("conv").text(leandoc.ColumnID)), user: wire.UserID(o.text("from"))}
 	if _, ok := state.ThreadOf(of.service, of.user); !ok || wire.ValidID(string(of.user)) != nil {
@@ -112,7 +112,7 @@ func (t *taking) thread(ctx context.Context, of *thread, compare bool) {
 	if len(own) == 0 {
 		return
 	}
-	id, _ := state.ThreadOf(of.service, of.user) // the reader has looked
+	id, _ := state.ThreadOf(of.service, of.user) // readThread has checked the IDs
 	for i := range own {
 		own[i].conversation, own[i].ofService = id, false
 	}

@@ -16,19 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// userLine is what a user was in a conversation.
+// userLine is a line about a user's state in a conversation, such as a subscription or a mute.
 type userLine struct {
 	item         int
 	conversation wire.ConversationID
 	as           state.ImportedAs
 	user         wire.UserID
-	since        int64 // or how many messages he has not read
+	since        int64 // the time of a subscription, or an unread count
 	owner        bool
-	note         string // an assumption made in reading it
+	note         string // an assumption that parsing made
 }
 
-// readers read the lines of parts that say what users were. A line without an as says
-// nothing that is not so anyway.
+// readers has the parser for each part whose lines are userLines. A line whose field as is 0 only states the default.
 var readers = map[string]func(o object) (user string, l userLine, err error){ //nolint:gochecknoglobals // a table
 	Muted: func(o object) (string, userLine, error) {
 		return o.text("item"), userLine{as: state.ImportedMuted}, nil
@@ -67,9 +66,9 @@ var readers = map[string]func(o object) (user string, l userLine, err error){ //
 	},
 }
 
-// object reads a column that has columns itself.
+// object returns the value of a column that is itself an object.
 func (o object) object(column string) (inner object) {
-	_ = json.Unmarshal(o[column], &inner) // else it has none
+	_ = json.Unmarshal(o[column], &inner) // any other value counts as empty
 	return inner
 }
 
@@ -98,7 +97,7 @@ func conversationOfLine(o object) wire.ConversationID {
 	return id
 }
 
-// users takes what users were in their conversations.
+// users imports the state of users in their conversations.
 func (t *taking) users(ctx context.Context, b *Batch) {
 	var lines, owners []userLine
 	users := userSet{}
@@ -126,7 +125,7 @@ func (t *taking) users(ctx context.Context, b *Batch) {
 	tasks.ForEach(len(owners), sideBySide, func(i int) { t.checkOwner(ctx, &owners[i]) })
 }
 
-// checkOwner names an owner who is not the conversation's creator: only the creator is imported as its owner.
+// checkOwner adds a remark if an owner is not the conversation's creator. Only the creator is imported as the owner.
 func (t *taking) checkOwner(ctx context.Context, l *userLine) {
 	here, err := t.mergeState(ctx, l.conversation, false)
 	if err != nil && !isAbsent(err) {
@@ -153,11 +152,11 @@ func (t *taking) mergeLines(ctx context.Context, b *Batch, lines []userLine) {
 	tasks.ForEach(len(groups), sideBySide, func(i int) { t.mergeGroup(ctx, b, groups[i]) })
 }
 
-// mergeGroup is mergeLines for lines that fit one command.
+// mergeGroup is like mergeLines, for lines that fit in one command.
 func (t *taking) mergeGroup(ctx context.Context, b *Batch, lines []userLine) {
 	c := commandOfLines(b, lines)
 	result, err := t.mergeUsers(ctx, c, b.Compare)
-	if half := len(lines) / 2; half > 0 && unfit(err) { // the others are taken
+	if half := len(lines) / 2; half > 0 && unfit(err) { // bisect, so that the valid lines are imported
 		t.mergeGroup(ctx, b, lines[:half])
 		t.mergeGroup(ctx, b, lines[half:])
 		return
@@ -214,11 +213,11 @@ func (t *taking) countLine(b *Batch, l *userLine, changed bool) {
 	}
 }
 
-// NotMember begins the remark about a mute, role or unread count whose user is not in the
-// conversation. LeanCloud keeps these after a member has left; here they are part of the membership.
+// NotMember is the prefix of the remark for a mute, role or unread count whose user is not in the conversation.
+// LeanCloud keeps these after a member has left, but in Quorate they are part of the membership.
 const NotMember = "its user is not a member of the conversation"
 
-// refusal says why the line was not imported, and what follows from that.
+// refusal explains why the line was not imported, and the consequence.
 func (l *userLine) refusal(r kernel.Refusal) string {
 	if r == kernel.Banned || r == kernel.Blocked {
 		return NotMember + ": they are banned from it here, or block it"
@@ -234,16 +233,16 @@ func (l *userLine) refusal(r kernel.Refusal) string {
 	return NotMember + ": " + effect
 }
 
-// NoConversation is the remark about what is of a conversation that is not here.
+// NoConversation is the remark for an item whose conversation does not exist.
 const NoConversation = "its conversation is not here"
 
-// Ended is the remark about a conversation that has ended here, and what is of it.
+// Ended is the remark for a conversation that has ended in this cluster, and for its items.
 const Ended = "its conversation has ended here"
 
-// IsOver tells whether a remark says that a conversation has ended: nothing is to be done.
+// IsOver reports whether a remark says that a conversation has ended, in which case no action is needed.
 func IsOver(text string) bool { return text == Ended || text == state.Over }
 
-// reason says why nothing was taken into a conversation.
+// reason explains why a conversation refused a command.
 func reason(result *kernel.Result) string {
 	switch result.Refusal {
 	case kernel.NotFound:

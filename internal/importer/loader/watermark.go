@@ -12,25 +12,27 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// watermarkClass has two objects for each imported part, with its watermark and its tally in a secret. No client can reach it.
+// watermarkClass has two objects for each imported part: one stores the part's watermark in a secret, and the other
+// its tally. No client can access the class.
 const watermarkClass, secretWatermark = "_ImportWatermark", "watermark"
 
-// Watermark records the latest fetches of which an import of one part has begun, so that an older
-// source neither deletes nor restores anything. The format is durable. Times are milliseconds since 1970.
+// Watermark records the latest fetches whose import has begun for one part. It prevents an older source from deleting
+// or restoring anything. The format is durable. Times are Unix milliseconds.
 type Watermark struct {
-	App   string `json:"app,omitempty"`   // that was fetched
-	Mixed bool   `json:"mixed,omitempty"` // several were, so no fetch has all rows
+	App   string `json:"app,omitempty"`   // the app that was fetched
+	Mixed bool   `json:"mixed,omitempty"` // several apps were fetched, so no fetch has all rows
 
-	Latest   int64 `json:"latest,omitempty"`   // when the latest fetch was taken
-	Complete int64 `json:"complete,omitempty"` // when the latest complete one was
-	Proven   int64 `json:"proven,omitempty"`   // the time up to which that one is complete
+	Latest   int64 `json:"latest,omitempty"`   // the time of the latest fetch
+	Complete int64 `json:"complete,omitempty"` // the time of the latest complete fetch
+	Proven   int64 `json:"proven,omitempty"`   // the time up to which that fetch is complete
 
 	// Legacy is the time up to which an earlier release has imported the part. A missing row that is
 	// older may have been deleted here without a tombstone.
 	Legacy int64 `json:"legacy,omitempty"`
 }
 
-// Advance returns the watermark after an import from an origin, whose Proven is 0 unless it is complete.
+// Advance returns the watermark after an import from an origin. The origin's Proven must be 0 unless its fetch is
+// complete.
 func (w Watermark) Advance(o Origin) Watermark {
 	w.Mixed = w.Mixed || w.App != "" && o.App != "" && w.App != o.App
 	w.App, w.Latest, w.Legacy = cmp.Or(w.App, o.App), max(w.Latest, o.Taken), max(w.Legacy, o.Legacy)
@@ -42,7 +44,7 @@ func (w Watermark) Advance(o Origin) Watermark {
 
 func (t *taking) watermark(ctx context.Context, b *Batch) (Watermark, error) {
 	from, now := b.Origin, t.host.Millis()
-	from.Taken, from.Proven = min(from.Taken, now), min(from.Proven, now) // or one wrong clock would make all later fetches older
+	from.Taken, from.Proven = min(from.Taken, now), min(from.Proven, now) // otherwise one wrong clock would make all later fetches look older
 	return updateMark(ctx, t, b.Part+" "+b.Class, func(w Watermark) (Watermark, bool) {
 		if b.Compare {
 			return w, false

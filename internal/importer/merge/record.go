@@ -46,7 +46,7 @@ type origin struct {
 	Conflict bool  `json:"conflict,omitempty"` // rows with that updatedAt disagree on the value
 	Pending  bool  `json:"pending,omitempty"`  // the row's value is not stored, because another object has it
 
-	// After a conflict, Kept is "=" followed by the digest of the value that was kept, and Why is the kind of
+	// Kept is "=" followed by the digest of the value that was kept in a conflict, and Why is the kind of
 	// conflict.
 	Kept string       `json:"kept,omitempty"`
 	Why  ConflictKind `json:"why,omitempty"`
