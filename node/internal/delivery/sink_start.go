@@ -35,16 +35,19 @@ func (m *Manager) ServeStart(ctx context.Context, app wire.AppID) bool {
 		return false
 	}
 	m.update()
-	for !m.started(app) {
+	table := m.opts.Meta.Table()
+	for selection := m.selection(app); !m.started(app, selection); {
 		if clock.Sleep(ctx, startPollInterval) != nil {
 			return false
+		}
+		if now := m.opts.Meta.Table(); now != table { // a later change may have removed a sink
+			table, selection = now, m.selection(app)
 		}
 	}
 	return true
 }
 
-func (m *Manager) started(app wire.AppID) bool {
-	selection := m.selection(app)
+func (m *Manager) started(app wire.AppID, selection map[string]peopleevent.Set) bool {
 	for _, s := range m.opts.Shards() {
 		for name, types := range selection {
 			if cursor, err := s.Conversations.state.Outlets.Place(app, name); err != nil || cursor.Moves == 0 || cursor.Types != types {
