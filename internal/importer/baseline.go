@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// awaitsRepair reports whether some rows are as an earlier release has imported them. Until they are
-// imported again, only the cache knows which of their neighbours were deleted here.
+// awaitsRepair reports whether some rows are still as an earlier release imported them. Until they are imported
+// again, only the cache knows which other rows of that import were deleted locally.
 func (r *run) awaitsRepair() bool {
 	for _, l := range r.ledgers {
 		if l.fetch.Legacy != 0 && !l.repaired {
@@ -26,8 +26,8 @@ func (r *run) awaitsRepair() bool {
 	return false
 }
 
-// adoptBaselines sends the rows that an earlier release has fetched, if one may have imported them. They
-// are the base of the merge for objects that were edited here since.
+// adoptBaselines sends the rows that an earlier release fetched, if that release may have imported them. They become
+// the merge base for objects that were edited locally since.
 func (r *run) adoptBaselines(ctx context.Context) error {
 	for _, s := range r.sources {
 		dir := filepath.Join(s.Path, filepath.FromSlash(leancloud.BaselineDir))
@@ -51,13 +51,13 @@ func (r *run) adoptBaselines(ctx context.Context) error {
 	return nil
 }
 
-var retiredExport = regexp.MustCompile(`^data-\d+\.tar\.gz\.(\d+)-`) // with the run that replaced it
+var retiredExport = regexp.MustCompile(`^data-\d+\.tar\.gz\.(\d+)-`) // captures the number of the run that replaced it
 
-// retiredExports returns the exports that the earlier release has replaced. If it fetched again after
-// its last import, only these have the rows that it imported.
+// retiredExports returns the exports that the earlier release replaced. If that release fetched again after its last
+// import, only these exports have the rows that it imported.
 func retiredExports(dir string, baselineManifest []byte) (paths []string) {
 	var baseline leancloud.Manifest
-	_ = json.Unmarshal(baselineManifest, &baseline) // opening the baseline reports it
+	_ = json.Unmarshal(baselineManifest, &baseline) // opening the baseline reports any error
 	dir = filepath.Join(dir, "earlier", "export")
 	files, _ := os.ReadDir(dir) // they are optional
 	for _, f := range files {
@@ -85,7 +85,7 @@ func (r *run) adopt(ctx context.Context, paths []string) error {
 		if err != nil {
 			return err
 		}
-		old.memory, _ = openMemory(r.Memory, node.Place, false) // else it is empty, as for the import
+		old.memory, _ = openMemory(r.Memory, node.Place, false) // on an error it is empty, as in the real import
 		defer old.memory.close()
 	}
 	for _, from := range set.Sources {
@@ -104,8 +104,8 @@ func (r *run) adopt(ctx context.Context, paths []string) error {
 	return nil
 }
 
-// previewAdoption stands in for sending a chunk of a baseline in a run that changes nothing. It notes
-// the objects that the old cache knows, so that those that were deleted here do not count as missing.
+// previewAdoption replaces the sending of a baseline's chunk in a run that changes nothing. It records the objects
+// that the old cache knows, so that those that were deleted locally do not count as missing.
 func (s *sender) previewAdoption(c *chunk, items []item) {
 	for i := 0; c.known && s.adopting != nil && i < len(items); i++ {
 		s.adopting.add(items[i].key, inOldCache)

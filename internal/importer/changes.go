@@ -8,16 +8,17 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// maxListed is how many conflicts, and how many rows of a [List], a report names. Options.Left gets all.
+// maxListed is the maximum number of conflicts in a report, and of rows in a [List]. Options.Left receives all of
+// them.
 const maxListed = 1000
 
-// List names rows.
+// List counts rows, and names the first ones.
 type List struct {
 	Count int64    `json:"count"`
 	First []string `json:"first"`
 }
 
-// listChange adds a row to a list, once even if several sources have it.
+// listChange adds a row to a list. It adds the row only once, even if several sources have it.
 func (r *run) listChange(list *List, remark Remark, prefix string) {
 	if !r.reported.addNew(prefix + remark.Text) {
 		return
@@ -31,7 +32,7 @@ func (r *run) listChange(list *List, remark Remark, prefix string) {
 	r.Left(remark)
 }
 
-// conflict adds a conflict to the report, once even if several sources have the row.
+// conflict adds a conflict to the report. It adds the conflict only once, even if several sources have the row.
 func (r *run) conflict(file string, line int64, c *loader.Conflict) {
 	if c.Item = 0; !r.reported.addNew(fmt.Sprintf("%q", []any{c.Class, c.ID, c.Column, c.Here, c.Source})) {
 		return

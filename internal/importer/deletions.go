@@ -11,14 +11,14 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
-// absentRow is an imported row or member that the fetch proves deleted.
+// absentRow is an imported row or member that, as the fetch proves, was deleted in the source.
 type absentRow struct {
 	key     string
 	updated int64
 }
 
-// deletions carries out what complete fetches prove deleted, as far as the guards allow. It precedes
-// the rows, because a new row may have the unique value of a deleted one.
+// deletions applies the deletions that complete fetches prove, as far as the guards allow. It runs before the rows
+// are imported, because a new row may have the unique value of a deleted one.
 func (r *run) deletions(ctx context.Context) (err error) {
 	all := r.findLedgers()
 	for _, l := range all {
@@ -58,7 +58,7 @@ func (r *run) findAbsent(ctx context.Context, l *ledger) ([]absentRow, error) {
 	r.legacy = r.legacy || l.repaired
 	absent, err := r.listEntries(ctx, l)
 	if errors.Is(err, ErrFinal) {
-		r.populated = true // it may be
+		r.populated = true // assume so, because the listing failed
 		r.reject(l, fmt.Sprintf("its deletions are not imported: %v", err))
 		return nil, nil
 	}
@@ -71,7 +71,7 @@ func (r *run) findAbsent(ctx context.Context, l *ledger) ([]absentRow, error) {
 	return absent, err
 }
 
-// readWatermark also records which apps the files are from.
+// readWatermark reads a ledger's watermarks, and records which apps the files are from.
 func (r *run) readWatermark(ctx context.Context, l *ledger) (err error) {
 	if l.mark, err = r.watermark(ctx, l.ledgerID); err == nil && l.mark.Latest > l.mark.Complete {
 		l.added, err = r.watermark(ctx, l.addedID())
@@ -131,13 +131,14 @@ func (r *run) deleteAbsent(ctx context.Context, l *ledger) error {
 	})
 }
 
-// retract sends the absent rows in batches, each until all of it is answered. Items are numbered by their index.
+// retract sends the absent rows in batches, and retries each batch until all its items have a result. An item's
+// number is its index in l.absent.
 func (r *run) retract(ctx context.Context, l *ledger, compare bool, answered func(*batch, *loader.Answer)) error {
 	var index int64
 	for some := range slices.Chunk(l.absent, mostObjects) {
 		b := &batch{}
 		for _, row := range some {
-			text, _ := json.Marshal(row.key) // a string
+			text, _ := json.Marshal(row.key) // encoding a string never fails
 			b.add(item{text: text, number: index})
 			index++
 		}
@@ -151,7 +152,7 @@ func (r *run) retract(ctx context.Context, l *ledger, compare bool, answered fun
 	return nil
 }
 
-// partOf returns the part of the report for a ledger. An empty file has none until there is something to say.
+// partOf returns the part of the report for a ledger. For an empty file, it creates the part on first use.
 func (r *run) partOf(l *ledger) *Part { return r.partNamed(l.name, l.class) }
 
 func (r *run) partNamed(name, class string) *Part {

@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/leancloud/source"
 )
 
-// smallFile is the size up to which files are kept in memory, so that several are uploaded at once.
+// smallFile is the size up to which files are buffered in memory, so that several can be uploaded concurrently.
 const smallFile = 1 << 20
 
 var errDamaged = Final(errors.New("it has changed on disk since it was fetched: fetch again with --recheck-files"))
@@ -34,7 +34,7 @@ func (c *contents) uploadAll(ctx context.Context) error {
 			c.remark(one, Remark{Text: errDamaged.Error()})
 			return nil
 		}
-		if f.Size > smallFile { // it can be read only now
+		if f.Size > smallFile { // the file can be read only during this call
 			return c.upload(ctx, one, func() (io.Reader, error) { return verified(f, one), f.Rewind() })
 		}
 		small, unread := io.ReadAll(verified(f, one))
@@ -51,17 +51,18 @@ func (c *contents) uploadAll(ctx context.Context) error {
 	return cmp.Or(context.Cause(ctx), err)
 }
 
-// upload sends a file until it has arrived. One that cannot be read or that no node takes is left with the reason.
+// upload sends a file, with retries. A file that cannot be read, or that the cluster refuses, is reported and
+// skipped.
 func (c *contents) upload(ctx context.Context, one *content, open func() (io.Reader, error)) error {
 	var refused error
 	err := c.patiently(ctx, func() (bool, error) {
 		var body io.Reader
 		if body, refused = open(); refused != nil {
-			return false, nil //nolint:nilerr // the others are taken
+			return false, nil //nolint:nilerr // continue with the other files
 		}
 		err := c.Upload(ctx, one.ID, one.Size, body)
 		if final, ok := errors.AsType[finalError](err); ok {
-			err = final // without the upload's signed URL
+			err = final // omit the upload's signed URL from the error
 		}
 		if errors.Is(err, ErrFinal) {
 			refused, err = err, nil
@@ -79,7 +80,7 @@ func (c *contents) upload(ctx context.Context, one *content, open func() (io.Rea
 	return nil
 }
 
-// verifiedReader withholds the last bytes of content whose hash is wrong, so that no node stores it.
+// verifiedReader fails before it returns the last bytes of content whose hash is wrong, so that no node stores it.
 type verifiedReader struct {
 	rest io.LimitedReader
 	hash hash.Hash

@@ -16,8 +16,8 @@ import (
 
 const maxFileHosts = 20
 
-// fileScan is the result of applyFileURLs, which reads all of _File. It is saved beside the import's memory.
-// A run removes it first and saves it last, so that the run after an interrupted one scans again.
+// fileScan caches the result of applyFileURLs, which reads all of _File. It is saved beside the import's progress. A
+// run removes it first and saves it last, so that the run after an interrupted one scans again.
 type fileScan struct {
 	Settings string   `json:"settings"`
 	Hosts    []string `json:"hosts"`
@@ -29,7 +29,7 @@ func forgetFileScans(dir string) {
 	entries, _ := os.ReadDir(dir) // there may be none
 	for _, entry := range entries {
 		if strings.HasSuffix(entry.Name(), fileScanSuffix) {
-			_ = os.Remove(filepath.Join(dir, entry.Name())) // no run uses one that it cannot remove
+			_ = os.Remove(filepath.Join(dir, entry.Name())) // a run ignores a scan that it cannot remove
 		}
 	}
 }
@@ -49,8 +49,8 @@ func (r *run) checkFileURLs(ctx context.Context) error {
 	return nil
 }
 
-// applyFileURLs has the nodes apply files.url to all imported files, whether or not a source still has them.
-// It comes before the rows, so that these compare equal to their objects and the guard sees no overwrite.
+// applyFileURLs makes the nodes apply files.url to all imported files, whether or not a source still has them. It
+// runs before the rows are imported, so that the rows compare equal to their objects and the guard sees no overwrite.
 func (r *run) applyFileURLs(ctx context.Context) error {
 	if !r.guarded { // the run has advised an upgrade already
 		return nil
@@ -76,7 +76,7 @@ func (r *run) applyFileURLs(ctx context.Context) error {
 	return err
 }
 
-// recheckFileURLs follows the uploads. The files that were reported may have got their content, or been deleted.
+// recheckFileURLs runs after the uploads, because the reported files may have received their content or been deleted.
 func (r *run) recheckFileURLs(ctx context.Context) error {
 	if r.Mode != Take {
 		return nil
@@ -88,7 +88,7 @@ func (r *run) recheckFileURLs(ctx context.Context) error {
 	}
 	if r.memory.path != "" && r.fileSettings != "" {
 		text, _ := json.Marshal(fileScan{Settings: r.fileSettings, Hosts: r.report.FileHosts}) // never fails
-		_ = os.WriteFile(r.memory.path+fileScanSuffix, text, 0o600)                            // else the next run scans again
+		_ = os.WriteFile(r.memory.path+fileScanSuffix, text, 0o600)                            // on an error, the next run scans again
 	}
 	return nil
 }

@@ -25,15 +25,15 @@ const offersPerBatch = 512
 type content struct {
 	filecheck.Offer
 
-	name     string // in the source
+	name     string // the path in the source
 	number   int64
 	byKey    bool
 	replaces bool // the cluster has other content for it
 }
 
-// contents imports what users have uploaded. It asks the nodes about every file in every run,
-// because saved progress cannot know that a row was deleted and created again. The digests come
-// from files.jsonl, so a fetched file is read only to be uploaded.
+// contents imports the contents of the files that users have uploaded. Every run queries the nodes about every file,
+// because saved progress cannot show that a row was deleted and created again. The digests come from files.jsonl, so
+// a fetched file is read only if it is uploaded.
 type contents struct {
 	*run
 
@@ -47,7 +47,7 @@ type contents struct {
 	waiting  []*content          // to be offered
 	unhashed map[string]*content // by name: to be hashed and offered again
 	wanted   map[string]*content // by name: to be uploaded
-	sums     map[string]string   // by objectId: of wanted files that were saved by key, perhaps under several domains
+	sums     map[string]string   // checksums by objectId of wanted files that were saved by key, perhaps under several domains
 }
 
 func isFile(part string) bool { return strings.HasPrefix(part, filesPrefix) }
@@ -62,7 +62,7 @@ func (r *run) files(ctx context.Context, s *opened) error {
 		return nil
 	}
 	for _, step := range []func(context.Context) error{c.readIndex, c.offerAll, c.flush, c.offerUnhashed, c.flush, c.uploadAll} {
-		if err := step(ctx); err != nil && !errors.Is(err, source.ErrTorn) { // that was reported
+		if err := step(ctx); err != nil && !errors.Is(err, source.ErrTorn) { // a truncated source was already reported
 			return err
 		}
 	}
@@ -70,7 +70,7 @@ func (r *run) files(ctx context.Context, s *opened) error {
 	return nil
 }
 
-// readIndex reads files.jsonl, and the ids of _File if the fetch has all of them.
+// readIndex reads files.jsonl. It also reads the IDs of _File, if the fetch has all of them.
 func (c *contents) readIndex(context.Context) error {
 	const index, class = "files", anyClass + files.Class
 	var complete *leancloud.Part
@@ -93,8 +93,8 @@ func (c *contents) readIndex(context.Context) error {
 	})
 }
 
-// eachRecord visits and counts the lines that have an objectId. Damage does no harm here: a file
-// without a record is hashed and checked by the node.
+// eachRecord visits and counts the lines that have an objectId. It ignores damaged lines, which is safe: a file
+// without a record is hashed, and checked by the node.
 func eachRecord(f *source.File, visit func(*filecheck.Record)) (count int64) {
 	_ = f.Lines(func(l *source.Line) error {
 		var r filecheck.Record
@@ -148,7 +148,7 @@ func (c *contents) offerUnhashed(ctx context.Context) error {
 	return c.each(c.unhashed, func(one *content, f *source.File) error { return c.hashAndOffer(ctx, one, f) })
 }
 
-// each goes through the source again, and visits some of its files.
+// each reads the source again, and visits the given files.
 func (c *contents) each(some map[string]*content, visit func(*content, *source.File) error) error {
 	if len(some) == 0 {
 		return nil
@@ -203,7 +203,7 @@ func (c *contents) remark(one *content, r Remark) {
 	c.Left(r)
 }
 
-// keeps reports whether stored contents must stay. Their replacement cannot be undone.
+// keeps reports whether stored contents must not be replaced. Replacing them cannot be undone.
 func (c *contents) keeps() bool { return c.keepIn(ledgerID{loader.Objects, files.Class}) != loss.None }
 
 func (c *contents) offer(ctx context.Context, one *content) error {
@@ -214,7 +214,7 @@ func (c *contents) offer(ctx context.Context, one *content) error {
 	return c.flush(ctx)
 }
 
-// flush sends the offers that wait to a node.
+// flush sends the pending offers to a node.
 func (c *contents) flush(ctx context.Context) error {
 	some := c.waiting
 	if c.waiting = nil; len(some) == 0 {
@@ -245,7 +245,7 @@ func (c *contents) flush(ctx context.Context) error {
 	return nil
 }
 
-// answered acts on a node's remark about an offer. Without one the cluster has that content.
+// answered handles a node's remark about an offer. An empty remark means that the cluster has that content.
 func (c *contents) answered(one *content, text string) {
 	noRow := slices.Contains([]string{loader.NoFile, loader.DeletedHere}, text)
 	switch {
@@ -266,7 +266,7 @@ func (c *contents) answered(one *content, text string) {
 	}
 }
 
-// want notes that the cluster needs a file's content.
+// want records that the cluster needs a file's content.
 func (c *contents) want(one *content, why string) {
 	switch sum, twice := c.sums[one.ID]; {
 	case why == filecheck.Replaceable && c.keeps():

@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// Gap is something that the app had at LeanCloud, or may have had, and that no source has.
-// It does not make an import incomplete.
+// Gap is data that the app had at LeanCloud, or may have had, and that is missing from all sources. A gap does not
+// make an import incomplete.
 type Gap struct {
 	What    string   `json:"what"`
-	Names   []string `json:"names"`          // of classes, relations or parts of a fetch; or the keys of the first 1,000 files
-	Rows    int64    `json:"rows,omitempty"` // that lack it, where they can be counted
+	Names   []string `json:"names"`          // classes, relations or parts of a fetch; or the keys of the first 1,000 files
+	Rows    int64    `json:"rows,omitempty"` // the affected rows, if they can be counted
 	Effect  string   `json:"effect"`
 	Remedy  string   `json:"remedy"`
-	Command string   `json:"command,omitempty"` // for a shell that has SERVER, QUORATE_APP and QUORATE_MASTER_KEY
+	Command string   `json:"command,omitempty"` // needs SERVER, QUORATE_APP and QUORATE_MASTER_KEY in the environment
 }
 
 const maxGapFiles = 1000
@@ -80,8 +80,8 @@ func explain(what string, found Gap) Gap {
 	return gap
 }
 
-// explainAccess adds what is open, and the command that closes it. Clients cannot list the
-// restricted classes by default, and need to write to them for sign-up, uploads and push.
+// explainAccess describes which access is open, and adds the command that closes it. By default, clients cannot list
+// the restricted classes. They must be able to write to them for sign-up, uploads and push.
 func explainAccess(what string, found Gap, restricted bool) Gap {
 	open, rules := "list, read, change and delete these objects", `{"create":{},"find":{},"get":{},"update":{},"delete":{}}`
 	if restricted {

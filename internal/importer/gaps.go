@@ -18,27 +18,27 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// gapFinder works out what no source of an import has. It goes by what the sources contain, so one
-// source fills the gaps of another. It does not ask the cluster, which may have more from an
-// earlier import. Only the goroutine that reads the sources uses it.
+// gapFinder finds the data that is missing from all sources of an import, so one source can fill the gaps of another.
+// It does not query the cluster, which may have more from an earlier import. Only the goroutine that reads the
+// sources uses it.
 type gapFinder struct {
 	set  *source.Set
 	left func(Remark)
 
-	parts      map[string]bool // that a source has, and that no fetch calls incomplete
+	parts      map[string]bool // parts that a source has, and that no fetch marks as incomplete
 	joins      map[string]bool // CLASS.COLUMN of relations that have a file of their own
-	unfinished []string        // parts of fetches
-	allRules   bool            // a class without permissions had none
+	unfinished []string        // incomplete parts of fetches
+	allRules   bool            // a class without permissions had none in the source either
 
-	rows      map[string]bool      // classes that have any
+	rows      map[string]bool      // classes that have rows
 	relations map[string]bool      // CLASS.COLUMN
-	acls      map[string]*coverage // only of classes with a file that may lack them
-	passwords *coverage            // nil if no file can lack them
+	acls      map[string]*coverage // only for classes with a file that may lack ACLs
+	passwords *coverage            // nil if no file can lack passwords
 	missing   *names               // files without content
 	contents  Gap
 }
 
-// coverage counts the objects for which no row has a certain column, in about 20 bytes for each object.
+// coverage counts the objects for which no row has a certain column. It uses about 20 bytes for each object.
 type coverage struct {
 	seed    maphash.Seed
 	covered map[uint64]bool
@@ -120,17 +120,17 @@ func isOfCluster(m *leancloud.Manifest) bool {
 	return m != nil && (m.Origin == "quorate" || hasFetched(m, anyClass+classes.PermissionClass))
 }
 
-// hasACLs reports whether a row of a file that has no ACL had none at the server either.
+// hasACLs reports whether a file includes ACLs, so that a row without one had none on the server either.
 func hasACLs(m *leancloud.Manifest, e *source.Entry) bool {
 	return e.Exported() || e.Fetched() && m != nil && (isOfCluster(m) || m.Revision > 0 && (m.ACLs || hasFetched(m, e.Part)))
 }
 
-// hasPasswords is the same for passwords.
+// hasPasswords is like hasACLs, for passwords.
 func hasPasswords(m *leancloud.Manifest, e *source.Entry) bool {
 	return e.Exported() || e.Fetched() && isOfCluster(m)
 }
 
-// observeGaps shows the gap finder a row that is about to be imported.
+// observeGaps passes a row that is about to be imported to the gap finder.
 func (s *sender) observeGaps(f *source.File, i *item) {
 	g := s.gaps
 	if g == nil || s.op != "" || i.key == "" || s.name != loader.Objects && s.name != loader.Conversations {
@@ -168,7 +168,7 @@ func hasColumn(row []byte, columns ...string) bool {
 	return false
 }
 
-// observeColumn notes a column whose value or definition has the type Relation under typeKey.
+// observeColumn records a column if its value or definition has the type Relation under typeKey.
 func (g *gapFinder) observeColumn(column string, value json.RawMessage, typeKey string) {
 	for key, kind := range jsontext.Members(value) {
 		if string(key) == typeKey && string(kind) == `"Relation"` && !g.joins[column] && column != "_Role.users" && column != "_Role.roles" {
@@ -218,7 +218,8 @@ func (g *gapFinder) result() []Gap {
 	return slices.DeleteFunc(gaps, func(gap Gap) bool { return len(gap.Names) == 0 })
 }
 
-// accessGaps returns the missing permissions and ACLs, either of the classes that have restrictive defaults or of the others.
+// accessGaps returns the missing permissions and ACLs. If restricted is set, it covers the classes that have
+// restrictive defaults, and otherwise all other classes.
 func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted bool) []Gap {
 	var rules, acls Gap
 	for _, class := range g.servedClasses() {
@@ -236,7 +237,8 @@ func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted boo
 	return []Gap{explainAccess(gapPermissions, rules, restricted), explainAccess(gapACLs, acls, restricted)}
 }
 
-// servedClasses returns the classes that clients can reach. An empty one counts too: clients can fill it.
+// servedClasses returns the classes that clients can access. It includes empty classes, because clients can add
+// objects to them.
 func (g *gapFinder) servedClasses() []string {
 	all := maps.Clone(g.rows)
 	for part := range g.parts {

@@ -13,22 +13,21 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
-// guard decides whether a run may delete and overwrite in one class or list, or among the messages.
+// guard decides whether a run may delete and overwrite data in one class, in one list, or in the messages.
 //
-// A run first previews its deletions and its changed lines, and adds them to the tallies that the
-// cluster keeps. So the verdict covers all classes before any is touched, and does not depend on the
-// machine or the directory. Refused losses are not queued: each run finds them again, until a person
-// confirms them or the source has the rows back. Nodes enforce the verdict row by row, so that new
-// rows and ordinary edits in the same batch still arrive.
+// A run first previews its deletions and its changed lines, and adds them to the tallies that the cluster keeps. The
+// verdict therefore covers all classes before any is changed, and does not depend on the machine or the directory.
+// Refused losses are not queued. Each run finds them again, until an operator confirms them or the rows return to the
+// source. Nodes enforce the verdict row by row, so new rows and ordinary edits in the same batch are still imported.
 type guard struct {
 	ledgerID
 
-	name  string // of its file in the report
+	name  string // the name of its file in the report
 	round loss.Round
-	seen  *names    // rows in the round, since several sources may have one
-	keep  loss.Kind // the least kind of change that waits
+	seen  *names    // the rows already counted, since several sources may have the same row
+	keep  loss.Kind // the least severe kind of change that is withheld
 
-	partial bool // the run cannot see its deletions
+	partial bool // the run cannot detect its deletions
 }
 
 func (r *run) guardOf(id ledgerID, name string) *guard {
@@ -52,8 +51,8 @@ func (r *run) checkGuards(node *loader.Answer) error {
 	return nil
 }
 
-// lostParts returns the parts in which a fetch has found an unusual loss that nobody has confirmed. A
-// cluster that has missed that fetch could take the loss for ordinary among the rows that came later.
+// lostParts returns the parts in which a fetch has found an unusual loss that nobody has confirmed. A cluster that
+// missed that fetch could mistake the loss for an ordinary one, among the rows that were added later.
 func (r *run) lostParts() map[ledgerID]bool {
 	lost := map[ledgerID]bool{}
 	for _, s := range r.sources {
@@ -118,7 +117,7 @@ func (r *run) mayOverwrite(id ledgerID) bool {
 	return (id.part == loader.Objects || id.part == loader.Conversations) && l != nil && (l.entries > 0 || !l.listed)
 }
 
-// trial returns a dry run that shares what the run knows, and whose report nobody reads.
+// trial returns a dry run that shares this run's state. Its report is discarded.
 func (r *run) trial() *run {
 	o := *r.Options
 	o.Mode, o.Left = DryRun, func(Remark) {}
@@ -140,7 +139,8 @@ func (r *run) previewOverwrites(ctx context.Context) error {
 	})
 }
 
-// preview skips a fetched file in which an earlier run has found no loss. Most rounds of follow change few files.
+// preview previews the overwrites of a file. It skips a fetched file in which an earlier run found no loss, because
+// most rounds of "leancloud follow" change few files.
 func (s *sender) preview(ctx context.Context, f *source.File, remember bool) (err error) {
 	harmless := newChunk("preview")
 	harmless.write(fmt.Append(nil, s.origin.App, f.Name, f.Size, s.origin.SHA256, millis(s.origin.Taken)))
@@ -158,9 +158,10 @@ func (s *sender) preview(ctx context.Context, f *source.File, remember bool) (er
 	return err
 }
 
-// judge sets what each guard keeps. A list, or an app's class of one row, holds only itself. Another class or the messages
-// hold all deletions of the app, and all its overwrites too if they have any: the small classes of a
-// broken source look ordinary by themselves.
+// judge decides which changes each guard withholds, and returns their number. An unusual loss in a list, or in an
+// app-defined class of one row, affects only that list or class. An unusual loss in any other class, or in the
+// messages, withholds all deletions in the app. If that loss includes overwrites, all overwrites are withheld too.
+// The reason is that the small classes of a broken source look ordinary by themselves.
 func (r *run) judge() (waiting int64) {
 	rounds := make([]*loss.Round, len(r.guards))
 	for i, g := range r.guards {
@@ -198,7 +199,7 @@ func (g *guard) waiting() int64 {
 	return g.round.Count(g.keep)
 }
 
-// decide judges the previews, and stores the tallies before any loss is carried out.
+// decide judges the previews, and stores the tallies before any loss is applied.
 func (r *run) decide(ctx context.Context) error {
 	waiting := r.judge()
 	r.confirmed = waiting > 0 && waiting <= int64(r.ConfirmDeletions)
@@ -213,7 +214,7 @@ func (r *run) decide(ctx context.Context) error {
 			next.Held = g.round.Held
 		}
 		if r.Mode != Take {
-			g.keep = loss.None // it shows what a confirmation would allow
+			g.keep = loss.None // show what a confirmation would allow
 		} else if r.guarded && !reflect.DeepEqual(next, g.round.Tally) {
 			if _, err := r.call(ctx, &loader.Batch{Part: g.part, Class: g.class, Op: loader.OpTally, Tally: next}); err != nil {
 				return err
@@ -223,7 +224,7 @@ func (r *run) decide(ctx context.Context) error {
 	return nil
 }
 
-// keep returns the least kind of change that the sender's lines must not make.
+// keep returns the least severe kind of change that the sender's lines must not make.
 func (s *sender) keep() loss.Kind {
 	if s.holdsWidening() && !s.protects {
 		return loss.Edited
@@ -246,7 +247,8 @@ func (r *run) keepIn(id ledgerID) loss.Kind {
 	return loss.None
 }
 
-// losses counts the overwrites of a preview, or reports those that were prevented. Such a line is sent in each run.
+// losses counts the overwrites of a preview, or reports those that were prevented. Every run resends a line whose
+// overwrite was prevented.
 func (s *sender) losses(b *batch, a *loader.Answer) {
 	for _, l := range a.Losses {
 		s.lossy.Store(true)

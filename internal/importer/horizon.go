@@ -13,14 +13,14 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// addedID names the second watermark of a ledger. No class has a space in its name.
+// addedID returns the ID of a ledger's second watermark. It cannot collide, because class names have no spaces.
 func (l *ledger) addedID() ledgerID { return ledgerID{l.part, l.class + " added"} }
 
-// horizon returns the times of the latest complete fetch whose rows the cluster has. A missing row that
-// only an older source has was deleted in between, and is not created.
+// horizon returns the times of the latest complete fetch whose rows the cluster has. A missing row that only an older
+// source has was deleted in the meantime, and is not created.
 //
-// One watermark cannot serve for this and for deletions. A run that only adds must keep older sources
-// from bringing rows back, and must still let an older fetch delete what that run has kept.
+// The horizon needs a different watermark from deletions. An add-only run must prevent older sources from restoring
+// rows, but must still let an older fetch delete what that run has kept.
 func (l *ledger) horizon() (taken, proven int64) {
 	return max(l.mark.Complete, l.added.Complete), max(l.mark.Proven, l.added.Proven)
 }
@@ -41,8 +41,8 @@ func (l *ledger) supersedes(o *source.Origin, key string) bool {
 	return !o.Loose && !l.mark.Mixed && key != "" && millis(o.Taken) < taken && !l.stands(key)
 }
 
-// advanceHorizon records a complete fetch whose deletions the run does not carry out. A fetch that has
-// found a loss, or has not been judged yet, says nothing about the rows that it lacks.
+// advanceHorizon records a complete fetch whose deletions the run does not apply. It ignores a fetch that has found a
+// loss or has not been assessed yet, because such a fetch proves nothing about the rows that it lacks.
 func (r *run) advanceHorizon(ctx context.Context, l *ledger) error {
 	if l.fetch.Proven == 0 || r.anyManifest(func(m *leancloud.Manifest) bool { return m.Loss != nil || m.Empty || !m.Round.IsZero() }) {
 		return nil
@@ -75,8 +75,8 @@ func (l *ledger) readLater(file *ledgerFile) error {
 	}
 }
 
-// mayBeLater reports whether a member that the fetch lacks may come from a later one. Memberships have
-// no time, but adding one updates its owner.
+// mayBeLater reports whether a member that the fetch lacks may come from a later fetch. Memberships have no
+// timestamp, but adding one updates its owner.
 func (r *run) mayBeLater(l, owners *ledger, owner string) bool {
 	if max(l.later, l.fetch.Taken) >= l.mark.Latest || !owners.has(owner, updatedLater) {
 		return false

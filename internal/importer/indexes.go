@@ -13,24 +13,24 @@ import (
 
 // IndexReport describes the unique indexes and auto-increment columns in a cluster.
 type IndexReport struct {
-	Classes    []string         `json:"classes,omitempty"` // that have any
+	Classes    []string         `json:"classes,omitempty"` // classes that have such rules
 	Pending    []string         `json:"pending,omitempty"` // classes whose objects are not all indexed
 	Duplicates []data.Duplicate `json:"duplicates,omitempty"`
-	Unlisted   int              `json:"unlisted,omitempty"` // duplicates for which the list had no room
+	Unlisted   int              `json:"unlisted,omitempty"` // duplicates that did not fit in the list
 
-	ids int // in Duplicates
+	ids int // the number of IDs in Duplicates
 }
 
 const (
-	// maxListedIDs bounds the objects in the duplicates of a report.
+	// maxListedIDs limits the number of objects in a report's duplicates.
 	maxListedIDs = 200_000
-	// progressSteps is how many steps of a backfill go by between two progress messages.
+	// progressSteps is the number of backfill steps between two progress messages.
 	progressSteps = 40
 )
 
-// BuildIndexes backfills the unique indexes and auto-increment columns of some classes, or of all if
-// none is named, and lists the duplicates. It reads no paths. With Options.Again it scans finished
-// classes again, and in a mode other than Take it only lists. The report is valid after an error too.
+// BuildIndexes backfills the unique indexes and auto-increment columns of the named classes, or of all classes if
+// none is named, and lists the duplicates. It ignores Options.Paths. With Options.Again it rescans finished classes.
+// In a mode other than Take it only lists. The report is valid even if there is an error.
 func BuildIndexes(ctx context.Context, o Options, classes ...string) (report IndexReport, err error) {
 	o = o.withDefaults()
 	all, err := o.constrainedClasses(ctx)
@@ -54,7 +54,8 @@ func BuildIndexes(ctx context.Context, o Options, classes ...string) (report Ind
 	return report, nil
 }
 
-// backfillBeforeRows runs the backfills while the classes are smallest. Rows are indexed as they arrive.
+// backfillBeforeRows runs the backfills before the rows are imported, while the classes are smallest. New rows are
+// indexed as they arrive.
 func (o *Options) backfillBeforeRows(ctx context.Context) error {
 	classes, err := o.constrainedClasses(ctx)
 	for i := 0; err == nil && i < len(classes); i++ {
@@ -76,8 +77,8 @@ func (o *Options) constrainedClasses(ctx context.Context) ([]string, error) {
 	}
 }
 
-// indexClass backfills a class and lists its duplicates. A listing restarts the backfill if it makes room
-// for objects that could not be recorded, so it may take a second round.
+// indexClass backfills a class and lists its duplicates. It may need a second round, because a listing restarts the
+// backfill if it frees room for objects that could not be recorded.
 func (o *Options) indexClass(ctx context.Context, class string, report *IndexReport) error {
 	before := *report
 	for _, rescan := range []bool{o.Again, false} {

@@ -15,20 +15,20 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// ledger compares one class or list in the sources with what imports have stored of it. It is built
-// before any line is sent, and only read from then on.
+// ledger compares one class or list in the sources with what imports have stored of it. It is built before any line
+// is sent, and is read-only from then on.
 type ledger struct {
 	ledgerID
 
 	files []ledgerFile
-	fetch loader.Origin // of the latest fetch among the files; Proven is 0 unless that proves deletions
-	dir   string        // of that fetch
-	name  string        // of its file in the report
+	fetch loader.Origin // the latest fetch among the files; Proven is 0 unless it proves deletions
+	dir   string        // the directory of that fetch
+	name  string        // the name of its file in the report
 	mark  loader.Watermark
-	added loader.Watermark // of the runs that have not deleted: see [ledger.horizon]
+	added loader.Watermark // for the runs that did not delete: see [ledger.horizon]
 
 	retained  bool  // the fetch is a result of [leancloud.Retained]
-	inherited bool  // it proves only what an earlier one did: see [leancloud.Snapshot.Inherited]
+	inherited bool  // the fetch proves only what an earlier one did: see [leancloud.Snapshot.Inherited]
 	later     int64 // see [leancloud.Snapshot.Later]
 
 	// Keys are hashed to save memory. A collision can only keep a row from being deleted in this run.
@@ -36,7 +36,7 @@ type ledger struct {
 	keys map[uint64]presence
 
 	listed   bool // all entries have been read
-	repaired bool // this release has imported into what an earlier one left
+	repaired bool // this release has already imported over an earlier release's data
 	entries  int
 	absent   []absentRow
 	related  bool // an object has imported members of relations
@@ -48,14 +48,14 @@ type ledgerFile struct {
 	source.Origin
 
 	in   *opened
-	name string // in its source
+	name string // the path in its source
 }
 
 // presence says where a key occurs.
 type presence uint8
 
 const (
-	inFetch presence = 1 << iota // the latest one, or a source that is newer
+	inFetch presence = 1 << iota // in the latest fetch, or in a newer source
 	inLoose
 	inCluster
 	inOldCache   // see [sender.previewAdoption]
@@ -85,7 +85,7 @@ func (r *run) findLedgers() (all []*ledger) {
 		for _, s := range r.sources {
 			for _, e := range s.Entries {
 				id := idOfPart(stage.name, e.Part)
-				if stageOf(e.Part) != stage.part || !loader.HasLedger(id.part) || id.class == classes.PermissionClass { // without its rules a class is open
+				if stageOf(e.Part) != stage.part || !loader.HasLedger(id.part) || id.class == classes.PermissionClass { // deleting its rules would open a class
 					continue
 				}
 				if r.ledgers[id] == nil {
@@ -99,8 +99,8 @@ func (r *run) findLedgers() (all []*ledger) {
 	return all
 }
 
-// backdate makes a file count as older if it began to be read before another complete one. Lists are
-// written from stored responses and scans are resumed, so the later file can have the older rows.
+// backdate makes a file count as older if its fetch began before that of another complete file. Lists are written
+// from stored responses, and scans are resumed, so the file that was finished later can have the older rows.
 func (l *ledger) backdate() {
 	proven := l.mark.Proven
 	for i := range l.files {
@@ -123,8 +123,8 @@ func (l *ledger) originOf(s *opened, name string) source.Origin {
 	return s.OriginOf(name)
 }
 
-// chooseFetch finds the latest fetch. One complete file proves deletions: only managers have two, a
-// class and a list, and either has them all if it is complete.
+// chooseFetch finds the latest fetch. One complete file is enough to prove deletions. Only managers have two files, a
+// class and a list, and either file has all managers if it is complete.
 func (l *ledger) chooseFetch(addOnly bool) {
 	var inherited int64
 	for i := range l.files {
@@ -180,7 +180,7 @@ func (r *run) checkProof(l *ledger) error {
 	return nil
 }
 
-// readKeys says why the fetch is damaged, if it is.
+// readKeys reads the keys of the sources. If the fetch is damaged, it returns a description of the damage.
 func (r *run) readKeys(l *ledger) (damage string, _ error) {
 	for i := range l.files {
 		file, read := &l.files[i], false
@@ -295,13 +295,14 @@ func (r *run) isAbsent(l *ledger, e *loader.Entry) bool {
 	if l.part != loader.Relations && l.part != loader.RoleMembers {
 		return true
 	}
-	// A fetch lists only the members of objects that it has. An owner that stays here keeps its members.
+	// A fetch lists only the members of the objects that it has. An owner that is kept in the cluster keeps its
+	// members.
 	class, id := loader.OwnerOf(e.Key)
 	owners := r.ledgers[ledgerID{loader.Objects, class}]
 	return owners != nil && owners.has(id, inFetch) && !r.mayBeLater(l, owners, id) || r.lacksOwner(e.Key)
 }
 
-// lacksOwner reports whether the cluster is known not to have the object that an entry is a member of.
+// lacksOwner reports whether the cluster is known not to have the object that owns an entry.
 func (r *run) lacksOwner(key string) bool {
 	class, id := loader.OwnerOf(key)
 	owners := r.ledgers[ledgerID{loader.Objects, class}]

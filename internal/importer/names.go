@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// names remembers texts in little memory: 8 bytes for each, about twice that with the map.
+// names is a compact set of strings. It stores an 8-byte hash for each, or about twice that with the map's overhead.
 type names struct {
 	seed maphash.Seed
 	mu   sync.Mutex
@@ -16,7 +16,7 @@ func newNames() *names { return &names{seed: maphash.MakeSeed(), seen: map[uint6
 
 func (n *names) add(name string) { n.addNew(name) }
 
-// addNew reports whether the name was not there before.
+// addNew adds a name, and reports whether it is new.
 func (n *names) addNew(name string) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()

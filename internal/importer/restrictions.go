@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// checkRestrictions refuses a cluster's conversations unless this app has the settings that protected them there.
+// checkRestrictions refuses conversations from another cluster, unless this app has the settings that protected them
+// there.
 func (r *run) checkRestrictions(node *loader.Answer) error {
 	for _, s := range r.sources {
 		if !isOfCluster(s.Manifest) || r.Mode == Verify {

@@ -14,10 +14,10 @@ import (
 )
 
 const (
-	// schemasName stands in the report for all schema files. Its lines are classes.
+	// schemasName is the report's name for all schema files together. Each of its lines is a class.
 	schemasName = "schemas"
 
-	maxSchemas = 50 // in a batch: a node imports them one after the other
+	maxSchemas = 50 // per batch, because a node imports them sequentially
 )
 
 func (r *run) schemaPart() *Part {
@@ -27,7 +27,7 @@ func (r *run) schemaPart() *Part {
 	return r.report.Parts[schemasName]
 }
 
-// listSchemas names the indexes in the report.
+// listSchemas adds the schemas' indexes to the report.
 func (r *run) listSchemas(schemas []*source.Schema) {
 	for _, s := range schemas {
 		r.schemaPart()
@@ -68,15 +68,15 @@ func isEnforced(class string, columns []string) bool {
 		return slices.Contains([]string{"username", "email", "mobilePhoneNumber", "sessionToken"}, column) || strings.HasPrefix(column, "authData.")
 	case "_Conversation":
 		return column == "uniqueId"
-	case "_File": // external files have no key here, so a rule could allow only one of them
+	case "_File": // external files have no key in the cluster, so a rule would allow only one of them
 		return column == "key"
 	default:
 		return slices.Contains(classes.Unique(class), column)
 	}
 }
 
-// schemas sends one item for each class. Every run sends them all: the node knows which rules
-// it has imported before, and which were changed here since.
+// schemas sends one item for each class. Every run sends all of them, because the node knows which rules it has
+// imported before, and which were changed locally since.
 func (r *run) schemas(ctx context.Context, schemas []*source.Schema) error {
 	part := r.report.Parts[schemasName]
 	if part == nil {
@@ -89,7 +89,8 @@ func (r *run) schemas(ctx context.Context, schemas []*source.Schema) error {
 	return r.backfillBeforeRows(ctx)
 }
 
-// checkSchemas finds the classes whose rules the cluster would refuse. They get no rows, and so must lose none.
+// checkSchemas finds the classes whose rules the cluster would refuse. No rows are imported into them, so none may be
+// deleted either.
 func (r *run) checkSchemas(ctx context.Context, schemas []*source.Schema) error {
 	return r.trial().sendSchemas(ctx, &Part{}, schemas)
 }
@@ -101,7 +102,7 @@ func (r *run) sendSchemas(ctx context.Context, part *Part, schemas []*source.Sch
 	for _, schema := range schemas {
 		_, unique := indexesOf(schema)
 		if schema.Columns == nil && schema.Permissions == nil && len(unique) == 0 {
-			continue // it has only indexes for queries
+			continue // it has only non-unique indexes
 		}
 		part.Lines++
 		text, err := json.Marshal(struct {

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
-// lookUp finds a line in its ledger. It returns false for one that must not be created.
+// lookUp finds a line in its ledger. It returns false if the line must not be imported.
 func (s *sender) lookUp(i *item) bool {
 	l := s.ledger
 	if l == nil {
@@ -38,7 +38,7 @@ func (s *sender) sendsSuperseded(i *item, key string) bool {
 		}
 	case !s.origin.Taken.IsZero():
 		return false
-	case s.name == loader.Relations, s.name == loader.RoleMembers: // the node goes by the time of the owner
+	case s.name == loader.Relations, s.name == loader.RoleMembers: // the node decides by the owner's updatedAt
 		return true
 	}
 	var row struct {
@@ -61,8 +61,8 @@ func (s *sender) cacheSalt() string {
 	}
 }
 
-// skipCached counts the lines of a chunk that an earlier run has sent, and returns those that the
-// cluster lacks nevertheless: the source may have deleted and restored them.
+// skipCached counts the lines of a chunk that an earlier run has sent. It returns those that the cluster nevertheless
+// lacks, which the source may have deleted and restored.
 func (s *sender) skipCached(items []item, gone int) []item {
 	all, first := len(items), items[0].number
 	items = slices.DeleteFunc(items, func(i item) bool { return !i.unlisted })
@@ -88,7 +88,7 @@ func (s *sender) describe(request *loader.Batch, b *batch) {
 		return
 	}
 	request.Origin.Proven, request.Origin.Legacy = s.ledger.mark.Proven, s.ledger.mark.Legacy
-	if s.name != loader.Conversations { // a node would take their members as merged up to that time
+	if s.name != loader.Conversations { // a node would treat their members as merged up to that time
 		_, request.Origin.Proven = s.ledger.horizon()
 	}
 	for i := range b.items {
@@ -99,7 +99,7 @@ func (s *sender) describe(request *loader.Batch, b *batch) {
 	}
 }
 
-// differences reports the conflicts and changes of an answer. A line with a conflict is sent in each run.
+// differences reports the conflicts and changes in a response. Every run resends a line with a conflict.
 func (s *sender) differences(b *batch, a *loader.Answer) {
 	for i := range a.Conflicts {
 		line := b.at(a.Conflicts[i].Item)

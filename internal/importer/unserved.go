@@ -14,13 +14,13 @@ import (
 type Unserved struct {
 	Feature string `json:"feature"`
 	Class   string `json:"class"`
-	Rows    int64  `json:"rows"`   // that show it, in all sources together
-	Effect  string `json:"effect"` // on the app
+	Rows    int64  `json:"rows"`   // the rows that show it, summed over all sources
+	Effect  string `json:"effect"` // the effect on the app
 }
 
 const answers501 = "requests for them are answered with 501"
 
-// unservedClass returns the feature that rows of a class show, and "" if the class is served.
+// unservedClass returns the unsupported feature that rows of a class indicate, or "" if the class is served.
 func unservedClass(class string) (feature, effect string) {
 	switch lower := strings.ToLower(class); {
 	case !strings.HasPrefix(class, "_"), slices.Contains([]string{"_User", "_File", classes.RoleClass, classes.PermissionClass, classes.InstallationClass}, class):
@@ -36,7 +36,7 @@ func unservedClass(class string) (feature, effect string) {
 	}
 }
 
-// unservedDevice returns the feature that a row of _Installation shows, or "".
+// unservedDevice returns the unsupported feature that a row of _Installation indicates, or "".
 func unservedDevice(row []byte) (feature, effect string) {
 	if !bytes.Contains(row, []byte("android")) && !bytes.Contains(row, []byte("livequery")) {
 		return "", ""
@@ -47,7 +47,7 @@ func unservedDevice(row []byte) (feature, effect string) {
 		Registration string `json:"registrationId"`
 		Token        string `json:"deviceToken"`
 	}
-	_ = json.Unmarshal(row, &device) // the node reports a row that is wrong
+	_ = json.Unmarshal(row, &device) // the node reports an invalid row
 	switch {
 	case strings.HasPrefix(device.ID, "livequery"): // the id with which the Swift SDK subscribes
 		return "live queries", answers501
@@ -58,7 +58,8 @@ func unservedDevice(row []byte) (feature, effect string) {
 	}
 }
 
-// observe counts a row that shows an unserved feature. An empty class shows none: LeanCloud creates some in every app.
+// observe counts a row that indicates an unsupported feature. An empty class indicates nothing, because LeanCloud
+// creates some classes in every app.
 func (r *Report) observe(class string, l *source.Line) {
 	feature, effect := unservedClass(class)
 	if class == classes.InstallationClass {

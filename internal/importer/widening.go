@@ -13,14 +13,15 @@ func (r *run) anyManifest(is func(*leancloud.Manifest) bool) bool {
 	return slices.ContainsFunc(r.sources, func(s *opened) bool { return s.Manifest != nil && is(s.Manifest) })
 }
 
-// decideWidening follows the guards' verdict. A directory's loss counts even if the cluster has nothing
-// to delete: the rows may stay because they were edited here, or because their class is not served.
+// decideWidening decides whether changes that widen access are withheld, based on the guards' verdict. A loss that a
+// directory records counts even if the cluster has nothing to delete. The rows may be kept because they were edited
+// locally, or because their class is not served.
 func (r *run) decideWidening(ctx context.Context) error {
 	r.lossWaits = r.report.Unconfirmed() > 0 || !r.confirmed && r.anyManifest(func(m *leancloud.Manifest) bool { return m.Loss != nil })
 	if r.lossWaits && r.guarded && !r.protects && !r.AddOnly {
 		r.Say("WARNING: the cluster's version cannot tell which changes widen access, so all changes to objects and rules wait with the loss: upgrade the cluster.")
 	}
-	// Rules have no time of their own. _Permission has no ledger, so its watermark dates the schema exports.
+	// Rules have no timestamp. _Permission has no ledger, so its watermark is used to date the schema exports.
 	exported, id := r.latestSchemaExport(), ledgerID{loader.Objects, classes.PermissionClass}
 	if exported.Taken == 0 {
 		return nil

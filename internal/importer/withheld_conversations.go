@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// keepWithheld removes from a ledger's absent rows the conversations that a cluster still has and
-// withholds, and the entries of their lists. Banned accounts stay absent, so that they cannot sign in.
+// keepWithheld prevents the deletion of conversations that the source cluster still has but withholds. It removes
+// them, and the entries of their lists, from a ledger's absent rows. Banned accounts stay absent, so that they cannot
+// sign in.
 func (r *run) keepWithheld(l *ledger) error {
 	chats := r.ledgers[ledgerID{part: loader.Conversations}]
 	if len(l.absent) == 0 || slices.Contains([]string{loader.Objects, loader.Relations, loader.RoleMembers}, l.part) {

@@ -13,18 +13,18 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// missingRules knows the classes whose permissions or column rules have not been imported. Their
-// rows are left, because a class without rules is open to everybody who has the app key.
+// missingRules tracks the classes whose permissions or column rules have not been imported. Their rows are skipped,
+// because a class without rules is open to everybody who has the app key.
 type missingRules struct {
 	set *source.Set
 
 	mu      sync.Mutex
-	refused map[string]string // by class, or "" for all: the report's name of the part with the refused line
+	refused map[string]string // the report's name for the part with the refused line, by class; "" stands for all classes
 	waiting map[string]bool   // classes whose narrower read permissions are not confirmed: see [missingRules.hold]
 }
 
-// hold takes the rules that a restore has not applied. Restored rows were private at the source if those
-// limit reading. Other narrower rules do not count, so an app that was closed to writes can be restored.
+// hold records rules that a restore has not applied, if they restrict reading. The restored rows were private in the
+// source in that case. Other restrictions do not count, so an app that was closed to writes can be restored.
 func (m *missingRules) hold(class string, l loader.Loss) {
 	rules := strings.Split(l.Columns, ", ")
 	if l.Kind < loss.Replaced || !slices.Contains(rules, classes.OpFind) && !slices.Contains(rules, classes.OpGet) {
@@ -35,14 +35,14 @@ func (m *missingRules) hold(class string, l loader.Loss) {
 	m.waiting[class] = true
 }
 
-// refuse records that a line with the rules of a class was left.
+// refuse records that a line with the rules of a class was not imported.
 func (m *missingRules) refuse(class, file string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.refused[class] = file
 }
 
-// check returns why the rows of a class are left, or nil.
+// check returns an error if the rows of a class must be skipped.
 func (m *missingRules) check(class string) error {
 	const left = "the rows of class %s are left, because they could be open to all without the rules in %s, which %s: repair or remove those, and import again"
 	if class == classes.PermissionClass {
@@ -62,7 +62,7 @@ func (m *missingRules) check(class string) error {
 	return nil
 }
 
-// hasRules reports whether each line of the sender has the rules of the class that its key names.
+// hasRules reports whether each of the sender's lines holds the rules of the class that its key names.
 func (s *sender) hasRules() bool {
 	return s.name == loader.Schemas || s.name == loader.Objects && s.class == classes.PermissionClass
 }
