@@ -64,10 +64,17 @@ const maxExportReads = 20_000
 // the callback returns false, or after maxExportReads reads. It returns the key at which to resume, or nil at the end.
 // That key never belongs to another app.
 func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, visit func(key, value []byte) bool) (next []byte) {
-	prefixes, reads, stopped := e.exportPrefixes(section), 0, false
+	next, _ = scanPrefixes(r, e.exportPrefixes(section), from, end, visit)
+	return next
+}
+
+// scanPrefixes is [Erasure.ScanExport] for the rows whose keys, without the leading slot, have one of the sorted
+// prefixes. It also returns the number of reads.
+func scanPrefixes(r kernel.Reader, prefixes [][]byte, from, end []byte, visit func(key, value []byte) bool) (next []byte, reads int) {
+	stopped := false
 	for next = from; next != nil && !stopped && reads < maxExportReads; {
 		if bytes.Compare(next, end) >= 0 {
-			return nil
+			return nil, reads
 		}
 		start := next
 		next = nil
@@ -83,7 +90,7 @@ func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, 
 			return !stopped
 		})
 	}
-	return next
+	return next, reads
 }
 
 // exportPrefixes returns the sorted prefixes of a section's keys, without the leading slot.

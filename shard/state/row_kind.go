@@ -2,7 +2,7 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// rowKind declares what erasure, export, deletion, retention and restore do to the rows of one table. Tests fail if a
+// rowKind declares what erasure, exports, deletion, retention and restore do to the rows of one table. Tests fail if a
 // field is missing or does not match the behavior.
 //
 // There is no field for a split or merge of shards, because rows simply move with their slot. Only the rows of event
@@ -11,10 +11,11 @@ type rowKind struct {
 	name         string // the table's constant, without "table"
 	owner        owner
 	restore      restorePass
-	user         userRule   // when a user is erased
-	export       exportRule // when a user is exported
-	conversation rule       // when a conversation is destroyed, expires or is erased
-	retention    rule       // when messages are trimmed, or time passes
+	user         userRule    // when a user is erased
+	export       exportRule  // when a user is exported
+	history      historyRule // when an app is exported
+	conversation rule        // when a conversation is destroyed, expires or is erased
+	retention    rule        // when messages are trimmed, or time passes
 
 	// scrub is optional. When an erasure deletes data, scrub removes any copy of that data from a row's value, such as
 	// a quote of an erased message. It returns the new value, or nil if there was nothing to remove. It applies from

@@ -75,6 +75,17 @@ func TestRowKindsAnswerEverything(t *testing.T) {
 	}
 }
 
+func TestRowKindsSayHowAnAppIsExported(t *testing.T) {
+	for _, kind := range declaredRowKinds {
+		switch h := kind.history; {
+		case (h.write == nil) == (h.omitted == "") || strings.HasSuffix(h.omitted, " "):
+			t.Errorf("%s needs a rule for history: asHistory, or a reason with derived, partOf, transient or notHistory", kind.name)
+		case h.write != nil && kind.owner != ownerUser && kind.owner != ownerConversation:
+			t.Errorf("%s belongs to no user or conversation, so an export does not find it", kind.name)
+		}
+	}
+}
+
 // count counts the scenario's rows that match, by table.
 func (s *rowScenario) count(match func(Row) bool) (counts [256]int) {
 	for _, r := range s.rows() {
