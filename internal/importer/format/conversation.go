@@ -68,16 +68,3 @@ type Read struct {
 	Time    Time           `json:"time,omitempty"`                    // Instead of `message`: the member has read what was sent until then.
 	Deletion
 }
-
-// Chat holds a member's own settings for a conversation in their chat list.
-type Chat struct {
-	InConversation
-	User         wire.UserID `json:"user" history:"key"`      // The member's id.
-	Notify       string      `json:"notify,omitempty"`        // Which messages cause a push notification.
-	Archived     bool        `json:"archived,omitempty"`      // The chat is archived.
-	Pinned       bool        `json:"pinned,omitempty"`        // The chat is pinned to the top.
-	Hidden       bool        `json:"hidden,omitempty"`        // The chat is left out of the list until the next message.
-	Draft        string      `json:"draft,omitempty"`         // The member's unsent text.
-	ClearedUntil Time        `json:"cleared_until,omitempty"` // The member no longer sees what was sent until then.
-	Deletion
-}

@@ -33,14 +33,16 @@ type Message struct {
 
 // File is an attachment. It needs a path or a URL.
 type File struct {
-	Path   string `json:"path,omitempty"`   // Where the content is, relative to the imported folder or archive.
-	URL    string `json:"url,omitempty"`    // Where the content can be downloaded. Without `--download`, the message keeps this link.
-	ID     string `json:"id,omitempty"`     // The file's id in Quorate. Only exports have it.
-	Name   string `json:"name,omitempty"`   // The file's name.
-	Type   string `json:"type,omitempty"`   // Its media type, such as `image/png`.
-	Size   int64  `json:"size,omitempty"`   // Its size in bytes.
-	Width  uint32 `json:"width,omitempty"`  // The width of an image or video, in pixels.
-	Height uint32 `json:"height,omitempty"` // The height of an image or video, in pixels.
+	Path    string      `json:"path,omitempty"`    // Where the content is, relative to the imported folder or archive.
+	URL     string      `json:"url,omitempty"`     // Where the content can be downloaded. Without `--download`, the message keeps this link.
+	ID      string      `json:"id,omitempty"`      // The file's id in Quorate. Only exports have it.
+	Name    string      `json:"name,omitempty"`    // The file's name.
+	Type    string      `json:"type,omitempty"`    // Its media type, such as `image/png`.
+	Size    int64       `json:"size,omitempty"`    // Its size in bytes.
+	Width   uint32      `json:"width,omitempty"`   // The width of an image or video, in pixels.
+	Height  uint32      `json:"height,omitempty"`  // The height of an image or video, in pixels.
+	Seconds float64     `json:"seconds,omitempty"` // The duration of audio or video.
+	Author  wire.UserID `json:"author,omitempty"`  // For a forwarded file: who uploaded the original. Erasing that user removes the file.
 }
 
 // Poll is the question and the options of a poll. Its votes are `vote` records.

@@ -1,0 +1,43 @@
+package format
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// Chat holds a member's own settings for a conversation: their notifications, and the messages that they see.
+type Chat struct {
+	InConversation
+	User wire.UserID `json:"user" history:"key"` // The member's id.
+	// Which messages cause a push notification, as in `set_notify`. The default is `all`, or in a topic the setting of
+	// its community.
+	Notify         string           `json:"notify,omitempty" history:"enum=all|mentions|quiet|nothing"`
+	QuietUntil     Time             `json:"quiet_until,omitempty"`     // Nothing is pushed until then. Afterwards `notify` applies.
+	IgnoredAfter   wire.MessageID   `json:"ignored_after,omitempty"`   // With `nothing`: the last message that the chat list shows. The default is the newest.
+	Archived       bool             `json:"archived,omitempty"`        // The chat is archived.
+	Cleared        wire.MessageID   `json:"cleared,omitempty"`         // The member has cleared their history up to and including this message.
+	ClearedUntil   Time             `json:"cleared_until,omitempty"`   // Instead of `cleared`: the member no longer sees what was sent until then.
+	Hidden         bool             `json:"hidden,omitempty"`          // The chat is left out of the list while the member sees no message in it.
+	HiddenMessages []wire.MessageID `json:"hidden_messages,omitempty"` // The messages that the member has deleted for themselves.
+	Deletion
+}
+
+func (c *Chat) check() error {
+	if c.Cleared != "" && c.ClearedUntil != 0 {
+		return errors.New(`give "cleared" or "cleared_until", not both`)
+	}
+	return nil
+}
+
+// ChatEntry is how a user has arranged a conversation in their chat list, as in `set_chats`.
+type ChatEntry struct {
+	OfUser
+	Conversation wire.ConversationID `json:"conversation" history:"key"` // The conversation's id.
+	Pinned       bool                `json:"pinned,omitempty"`           // The chat is pinned to the top.
+	Marks        uint64              `json:"marks,omitempty"`            // The sum of 1 (star), 2 (unread), 4 (folded), 8 (hidden), and your own bits 32 to 63.
+	Draft        string              `json:"draft,omitempty"`            // The user's unsent text.
+	Drafted      Time                `json:"drafted,omitempty"`          // When the user last wrote a draft.
+	Folders      []string            `json:"folders,omitempty"`          // The user's folders that contain the chat.
+	Deletion
+}
