@@ -62,6 +62,7 @@ var layers = map[string]int{
 	"internal/fileowner":                      0,
 	"internal/fileurl":                        0,
 	"internal/importer":                       15,
+	"internal/importer/archive":               2,
 	"internal/importer/format":                3,
 	"internal/importer/leancloud":             2,
 	"internal/importer/leancloud/source":      3,

@@ -3,7 +3,6 @@ package source
 import (
 	"archive/tar"
 	"archive/zip"
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -12,46 +11,31 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	packed "github.com/quorate/quorate/internal/importer/archive"
 )
 
-// ErrTorn is why an archive was not read to its end.
-var ErrTorn = errors.New("the archive is damaged or incomplete: download or copy it again")
+// ErrTorn means that an archive could not be read to its end.
+var ErrTorn = packed.ErrDamaged
 
 const (
 	maxNesting = 4       // archives inside each other
 	maxSpool   = 4 << 30 // bytes of a zip archive that must be copied to a temporary file
 
-	tarHeader = 512
-	tarMark   = 257 // where a header has its magic
-	tarMagic  = "ustar"
+	tarHeader = packed.SniffSize
+	tarMark   = packed.TarMagicOffset
 
 	unpackIt = "unpack it, and name what was in it"
 )
 
-func isZip(start []byte) bool { return bytes.HasPrefix(start, []byte("PK\x03\x04")) }
+func isTar(start []byte) bool { return packed.IsTar(start) }
 
-// isTar tells whether a text begins as a tar archive does. Old ones have no magic, but a sum.
-func isTar(start []byte) bool {
-	if len(start) < tarHeader {
-		return false
-	}
-	_, err := tar.NewReader(bytes.NewReader(start)).Next()
-	return err == nil || string(start[tarMark:tarMark+len(tarMagic)]) == tarMagic
-}
-
-// isOtherArchive recognises bzip2, 7-Zip, RAR, xz and Zstandard.
-func isOtherArchive(start []byte) bool {
-	return slices.ContainsFunc([]string{"BZh", "7z\xbc\xaf", "Rar!", "\xfd7zXZ", "\x28\xb5\x2f\xfd"}, func(mark string) bool {
-		return bytes.HasPrefix(start, []byte(mark))
-	})
-}
-
-// isArchive goes by content, since downloads get all kinds of names. Office documents and
-// programs are zip archives too, but hold no exports.
+// isArchive decides by content, because a download can have any name. Office documents and programs are zip archives
+// too, but contain no exports.
 func isArchive(f *File) bool {
 	documents := []string{".xlsx", ".xlsm", ".ods", ".numbers", ".docx", ".pptx", ".odt", ".pages", ".epub", ".jar", ".apk", ".ipa"}
 	ending := strings.ToLower(path.Ext(f.location()))
-	unfinished := f.Name != "" && (ending == partialEnding || ending == unverifiedEnding) // read only if a person names it
+	unfinished := f.Name != "" && (ending == partialEnding || ending == unverifiedEnding) // read only if the command names it
 	if unfinished || slices.Contains(documents, ending) {
 		return false
 	}
@@ -60,16 +44,18 @@ func isArchive(f *File) bool {
 		return false
 	}
 	start, _ := r.Peek(tarHeader)
-	return isZip(start) || isTar(start) || isWaline(f, r)
+	return packed.IsZip(start) || isTar(start) || isWaline(f, r)
 }
 
-// unpacker visits the files in one archive. Their names follow the archive's own.
+// unpacker visits the files in one archive. Their names start with the archive's name.
+//
+// Unlike [packed.Open], it streams nested archives, and reports a damaged or unusable member and continues.
 type unpacker struct {
 	*walker
 
 	file  *File
 	depth int
-	seen  map[string]int // how often each name has come
+	seen  map[string]int // how often each name has occurred
 }
 
 // tornError is damage in the archive that is being read, as opposed to an error of a visitor.
@@ -86,7 +72,7 @@ func (w *walker) unpack(f *File, depth int) error {
 	}
 	u := &unpacker{walker: w, file: f, depth: depth + 1, seen: map[string]int{}}
 	switch start, _ := r.Peek(tarHeader); {
-	case isZip(start):
+	case packed.IsZip(start):
 		err = u.zip(r)
 	case isTar(start):
 		err = u.tar(r)
@@ -114,7 +100,7 @@ func (u *unpacker) name(inner string) string {
 	return path.Join(u.file.Name, strings.TrimPrefix(path.Clean("/"+inner), "/"))
 }
 
-// unique renames a member whose name has come before, since each needs its own entry.
+// unique renames a member whose name has occurred before, because each needs its own entry.
 func (u *unpacker) unique(name string) string {
 	if u.seen[name]++; u.seen[name] > 1 {
 		return path.Join(path.Dir(name), fmt.Sprintf("(%d)", u.seen[name]), path.Base(name))
@@ -133,7 +119,7 @@ func (u *unpacker) member(inner string, info fs.FileInfo, r io.Reader) error {
 	return u.walker.file(f, upload, u.depth)
 }
 
-// link lists a member that has no content of its own.
+// link reports a member that has no content of its own as skipped.
 func (u *unpacker) link(inner string) {
 	data := hasDataExtension(inner) || isUploadDir(path.Dir(inner))
 	u.skip(u.name(inner), data, "it is a link or a special file inside an archive: pack the file that it points to, or name that file too")
@@ -182,16 +168,15 @@ func (u *unpacker) zip(stream io.Reader) error {
 	return nil
 }
 
-// seekable returns a zip archive as a file, since its index is at its end.
+// seekable returns a zip archive as a file, because its index is at its end.
 func (u *unpacker) seekable(stream io.Reader) (f *os.File, size int64, err error) {
 	if l, ok := u.file.stored.Reader.(*late); ok && !u.file.gzipped {
 		f, err = os.Open(l.name)
 		return f, u.file.Size, err
 	}
-	if f, err = os.CreateTemp("", "quorate-import-"); err != nil {
+	if f, err = packed.TempFile(); err != nil {
 		return nil, 0, fmt.Errorf("copy it to a temporary file: %w", err)
 	}
-	_ = os.Remove(f.Name()) // it lives until it is closed, and no crash leaves it behind
 	size, err = io.Copy(f, io.LimitReader(stream, maxSpool+1))
 	switch {
 	case damaged(err):
@@ -208,14 +193,13 @@ func (u *unpacker) seekable(stream io.Reader) (f *os.File, size int64, err error
 }
 
 func (u *unpacker) zipMember(entry *zip.File) error {
-	const encrypted = 1
 	switch {
-	case entry.Mode().IsDir(), strings.HasSuffix(entry.Name, `\`):
+	case packed.IsZipDir(entry):
 		return nil
 	case !entry.Mode().IsRegular():
 		u.link(entry.Name)
 		return nil
-	case entry.Flags&encrypted != 0:
+	case packed.IsEncrypted(entry):
 		u.skip(u.name(entry.Name), true, "its archive needs a password: "+unpackIt)
 		return nil
 	case u.file.budget.left <= 0:

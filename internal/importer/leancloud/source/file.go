@@ -2,7 +2,6 @@ package source
 
 import (
 	"bufio"
-	"bytes"
 	"compress/gzip"
 	"errors"
 	"io"
@@ -10,6 +9,7 @@ import (
 	"path"
 	"time"
 
+	packed "github.com/quorate/quorate/internal/importer/archive"
 	"github.com/quorate/quorate/internal/importer/leancloud"
 )
 
@@ -101,7 +101,6 @@ func (f *File) location() string { return path.Join(f.source.absolute, f.Name) }
 
 const (
 	bufferSize = 1 << 16
-	maxGzip    = 2 // layers: some servers compress a .gz file again for its download
 )
 
 // open reads the file without its compression.
@@ -110,8 +109,8 @@ func (f *File) open() (*bufio.Reader, error) {
 		return f.text, f.openErr
 	}
 	r := bufio.NewReaderSize(&f.stored, bufferSize)
-	for range maxGzip {
-		if start, _ := r.Peek(2); !bytes.Equal(start, []byte{0x1f, 0x8b}) {
+	for range packed.MaxGzip {
+		if start, _ := r.Peek(2); !packed.IsGzip(start) {
 			break
 		}
 		z, err := gzip.NewReader(r)

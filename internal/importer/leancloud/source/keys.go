@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	packed "github.com/quorate/quorate/internal/importer/archive"
 )
 
 // savedFiles says which files are uploads that somebody has saved under their keys.
@@ -94,7 +96,7 @@ func (set *Set) findSavedFiles() (saved savedFiles, err error) {
 func guessRoots(files []listedFile) (roots map[string]bool) {
 	sign := map[string]bool{} // by directory
 	for _, f := range files {
-		if dir := path.Dir(f.location); isGenerated(path.Base(dir)) && !isJunk(f.location) {
+		if dir := path.Dir(f.location); isGenerated(path.Base(dir)) && !packed.IsJunk(f.location) {
 			_, others := sign[dir]
 			sign[dir] = !others && path.Ext(f.location) != "" && !hasDataExtension(f.location)
 		}

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	packed "github.com/quorate/quorate/internal/importer/archive"
 	"github.com/quorate/quorate/internal/importer/leancloud"
 	"github.com/quorate/quorate/textfile"
 )
@@ -185,7 +186,7 @@ func (s *Source) inspect(f *File, e *Entry) error {
 	switch {
 	case c.format == bsonFormat:
 		return nil
-	case c.format == unknownFormat && isOtherArchive(start):
+	case c.format == unknownFormat && packed.IsUnsupported(start):
 		return errOtherArchive
 	case c.format == unknownFormat && isBSON(start):
 		c.format, c.guessed, c.dataLike = bsonFormat, true, true

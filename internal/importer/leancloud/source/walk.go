@@ -9,20 +9,22 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	packed "github.com/quorate/quorate/internal/importer/archive"
 )
 
-// uploadsPart begins the part of every file that a user of the app has uploaded.
+// uploadsPart is the prefix of [File.Part] for files that the app's users have uploaded.
 const uploadsPart = "files/"
 
-// walker goes through the directories, links and archives of a source, always in the same order.
+// walker traverses the directories, links and archives of a source, always in the same order.
 // The content of a file can be read until visit returns.
 type walker struct {
 	source  *Source
-	archive func(*File) bool // whether to look into a file; never asked about an upload
+	archive func(*File) bool // whether to unpack a file; never called for an upload
 	visit   func(*File) error
 	skip    func(name string, data bool, reason string)
-	only    string // the name of the one file that is wanted; "": all are
-	listing bool   // it fills source.listed
+	only    string // the name of the only file to visit; "" for all
+	listing bool   // whether to fill source.listed
 
 	torn         error
 	tornArchives []string // their names
@@ -81,7 +83,7 @@ func (w *walker) child(onDisk, name string, d fs.DirEntry, uploads bool) error {
 		return w.diskFile(onDisk, name, info, uploads)
 	case !info.IsDir():
 		w.skip(name, hasDataExtension(name), "it is not a regular file")
-	case slices.Contains([]string{".git", ".hg", ".svn", macOSDir}, d.Name()):
+	case packed.IsJunkDir(d.Name()):
 		w.skip(name+"/", false, reasonJunk)
 	case d.Name() == earlierDir && isFetched(filepath.Dir(onDisk)):
 		w.skip(name+"/", false, reasonEarlier)
@@ -123,12 +125,12 @@ func isFetched(dir string) bool {
 
 func isUploadDir(dir string) bool { return filepath.Base(dir) == "files" }
 
-// diskFile visits a file on disk. One whose content nobody wants is not opened.
+// diskFile visits a file on disk. The file is opened only if its content is read.
 func (w *walker) diskFile(onDisk, name string, info fs.FileInfo, uploads bool) error {
 	content := &late{name: onDisk}
 	defer func() { _ = content.Close() }() // only read
 	f := &File{Name: name, Size: info.Size(), modified: info.ModTime(), budget: newBudget(info.Size()), stored: counter{Reader: content}}
-	// A person's own directory may be called "files" too, and hold exports.
+	// A directory of exports may happen to be called "files" too.
 	upload := uploads && (!hasDataExtension(onDisk) || isObjectID(UploadID(onDisk)) || isFetched(filepath.Dir(filepath.Dir(onDisk))))
 	return w.file(f, upload, 0)
 }
@@ -150,7 +152,7 @@ func (w *walker) file(f *File, upload bool, depth int) error {
 	switch id := saved.ids[location]; {
 	case id != "" && (!upload || id != UploadID(base)):
 		f.Part, f.ByKey = uploadsPart+id, true
-	case f.Name != "" && isJunk(f.Name):
+	case f.Name != "" && packed.IsJunk(f.Name):
 		w.skip(f.Name, false, reasonJunk)
 		return nil
 	case upload && strings.HasSuffix(base, partialEnding):
@@ -165,14 +167,4 @@ func (w *walker) file(f *File, upload bool, depth int) error {
 		return w.unpack(f, depth)
 	}
 	return w.visit(f)
-}
-
-const macOSDir = "__MACOSX"
-
-// isJunk reports whether a file manager or an office program has left a file.
-func isJunk(name string) bool {
-	base := strings.ToLower(path.Base(name))
-	return slices.Contains([]string{".ds_store", "thumbs.db", "desktop.ini", ".localized"}, base) ||
-		strings.HasPrefix(base, "._") || strings.HasPrefix(base, "~$") || strings.HasPrefix(base, ".~lock.") ||
-		strings.HasSuffix(base, ":zone.identifier") || strings.Contains("/"+name, "/"+macOSDir+"/")
 }
