@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -92,9 +93,12 @@ type File struct {
 	Seq      wire.Seq // the sequence number of the file's message; 0: not sent
 	Dropped  bool     // the file never changes again, and its content is being removed
 	Copy     FileCopy `json:",omitzero"`
+
+	imported bool // the app has stored it for Owner, as the file of an imported message: see file_import.go
 }
 
 func (v *File) fields(f *fieldCodec) {
+	taggedField(f, tagged.FileImported, &v.imported)
 	f.values(&v.FileHeader, &v.FileMedia, &v.Owner, &v.Secret, &v.Expires, &v.Finished, &v.Seq, &v.Dropped)
 	listField(f, &v.Parts)
 	v.copyField(f)
@@ -121,8 +125,8 @@ func (v *File) Blobs() []Blob {
 // sent.
 func (v *File) orphaned(r kernel.Reader, c *conversation, id string, now int64) bool {
 	switch {
-	case c == nil: // during a restore, the conversation might not exist yet
-		return v.Dropped
+	case c == nil: // during a restore or an import, the conversation might not exist yet
+		return v.Dropped || v.awaitsImport() && now >= v.Expires
 	case v.Dropped, c.live(now) != kernel.None:
 		return true
 	case v.Copy.Within != "":
@@ -177,7 +181,7 @@ func fileBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 func (c *conversation) checkFiles(t *txn, ids []string, seq wire.Seq) kernel.Result {
 	for _, id := range ids {
 		switch file := loadFile(t, c.scope, id); {
-		case file == nil, file.orphaned(t, c, id, t.Stamp), file.Seq == 0 && file.Owner != t.Header.Actor:
+		case file == nil, file.orphaned(t, c, id, t.Stamp), file.Seq == 0 && !file.isUploadOf(t.Header.Actor):
 			return kernel.Refuse(kernel.NotFound, "the sender has no such upload in this conversation: upload the file again")
 		case !file.Finished:
 			return kernel.Refuse(kernel.Invalid, "the upload is not finished")

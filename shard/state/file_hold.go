@@ -72,7 +72,8 @@ func (c *conversation) hasHolds(r kernel.Reader) bool {
 }
 
 // Evidence is [Files.Get] with the app's permissions. It also returns files that have a hold, even in a conversation
-// that was deleted. For a merged file that has a hold, use [Files.Merged].
+// that was deleted, and imported files whose conversation does not exist yet. For a merged file that has a hold, use
+// [Files.Merged].
 func (s Files) Evidence(app wire.AppID, in wire.ConversationID, ids []string, now int64) ([]*File, error) {
 	found, refused := s.Get(Reader{App: app, Conversation: in}, ids, now)
 	v, err := s.View()
@@ -84,10 +85,14 @@ func (s Files) Evidence(app wire.AppID, in wire.ConversationID, ids []string, no
 		if found[i] != nil {
 			continue
 		}
-		if file := loadFile(v, scope, id); file != nil && !file.Copy.Merged && file.held(v, scope, id) {
+		switch file := loadFile(v, scope, id); {
+		case file == nil, file.Copy.Merged:
+		case file.held(v, scope, id):
 			if found[i] = file; isGone(refused) {
 				refused = nil
 			}
+		case file.awaitsImport() && loadConversation(v, scope) == nil && !file.orphaned(v, nil, id, now):
+			found[i], refused = file, nil
 		}
 	}
 	return found, cmp.Or(v.Close(), refused)

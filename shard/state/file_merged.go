@@ -91,7 +91,7 @@ func (c *AddMerged) apply(t *txn, _ *kernel.Header) kernel.Result {
 	switch {
 	case file == nil:
 		return refused
-	case !file.Copy.Merged:
+	case !file.Copy.Merged, conv == nil:
 		return kernel.Refuse(kernel.Invalid, "the file is not a merged one")
 	case file.Finished:
 		return kernel.Result{Existed: true}

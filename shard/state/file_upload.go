@@ -53,14 +53,13 @@ func (c *BeginUpload) begin(t *txn, h *kernel.Header, origin FileCopy) kernel.Re
 }
 
 // ownFile returns a file that the actor has uploaded. It returns a refusal if there is none, if the upload has expired,
-// or if the file's message is gone.
+// or if the file's message is gone. The conversation is nil if an import has yet to create it.
 func ownFile(t *txn, id string) (*conversation, *File, kernel.Result) {
-	conv := t.conversation(t.Scope)
-	if r := conv.live(t.Stamp); r != kernel.None {
+	conv, file := t.conversation(t.Scope), loadFile(t, t.Scope, id)
+	if r := conv.live(t.Stamp); r != kernel.None && (conv != nil || file == nil || !file.awaitsImport()) {
 		return nil, nil, kernel.Refuse(r, "")
 	}
-	file := loadFile(t, conv.scope, id)
-	if file == nil || file.Owner != t.Header.Actor || file.orphaned(t, conv, id, t.Stamp) {
+	if file == nil || !file.isUploadOf(t.Header.Actor) || file.orphaned(t, conv, id, t.Stamp) {
 		return nil, nil, kernel.Refuse(kernel.NotFound, "there is no such upload, or it has expired")
 	}
 	return conv, file, kernel.Result{}
@@ -95,11 +94,13 @@ func (c *AddFilePart) apply(t *txn, h *kernel.Header) kernel.Result {
 	case c.Part.Size == 0 || c.Part.Size < min(least, missing) || c.Part.Size > min(file.PartSize(), missing):
 		return kernel.Refuse(kernel.Invalid, "the part has the wrong size")
 	}
-	if r := conv.maySend(t, h.Actor); r != kernel.None {
-		return kernel.Refuse(r, "may not speak here")
+	if !file.imported {
+		if r := conv.maySend(t, h.Actor); r != kernel.None {
+			return kernel.Refuse(r, "may not speak here")
+		}
 	}
 	file.Parts = append(file.Parts, c.Part)
-	putFile(t, conv.scope, c.ID, file)
+	putFile(t, t.Scope, c.ID, file)
 	return kernel.Result{}
 }
 
@@ -115,7 +116,7 @@ func (c *FinishUpload) Decode(in *bin.Reader)  { readFields(in, c) }
 func (c *FinishUpload) fields(f *fieldCodec)   { f.values(&c.FileRef, &c.Media) }
 
 func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, file, refused := ownFile(t, c.ID)
+	_, file, refused := ownFile(t, c.ID)
 	switch {
 	case file == nil:
 		return refused
@@ -123,7 +124,7 @@ func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "parts of the file are missing")
 	case !file.Finished:
 		file.Finished, file.FileMedia = true, c.Media
-		putFile(t, conv.scope, c.ID, file)
+		putFile(t, t.Scope, c.ID, file)
 	}
 	return kernel.Result{Data: encodeRow(file)}
 }

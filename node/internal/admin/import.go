@@ -30,11 +30,11 @@ var errImportDuringUpgrade = errors.New("imports need a newer format level: " + 
 // Import loads data from another service into an app.
 type Import struct {
 	meta *cluster.Meta
-	host loader.Host
+	host *ImportHost
 }
 
 // NewImport returns the handler.
-func NewImport(meta *cluster.Meta, host loader.Host) *Import { return &Import{meta: meta, host: host} }
+func NewImport(meta *cluster.Meta, host *ImportHost) *Import { return &Import{meta: meta, host: host} }
 
 // batch imports the batch of items in the request's body.
 func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {

@@ -3,6 +3,7 @@ package admin
 import (
 	"net/http"
 
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 )
@@ -137,6 +138,8 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/app/keys", Access: MasterKey, Describe: fields("master", "signing"), Handle: h.Keys.create},
 		{Pattern: "DELETE /v1/app/keys/{key}", Access: MasterKey, Handle: h.Keys.revoke},
 		{Pattern: "POST /v1/app/import", Access: MasterKey, Repeated: true, Handle: h.Import.batch},
+		{Pattern: "GET " + loader.FilePath, Access: MasterKey, Effect: audit.Reads, Repeated: true, Handle: h.Import.file},
+		{Pattern: "PUT " + loader.FilePath, Access: MasterKey, Repeated: true, Handle: h.Import.file},
 		{Pattern: "GET /v1/app/imported", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.importedChats},
 		{Pattern: "GET /v1/app/letters", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.DeadLetters.list},
 		{Pattern: "POST /v1/app/letters", Access: MasterKey, Describe: fields("again", "drop", "outlet", "conversation"), Handle: h.DeadLetters.decide},

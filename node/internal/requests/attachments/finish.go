@@ -46,6 +46,12 @@ func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.El
 		return nil, err
 	case file.Owner != r.User:
 		return nil, wire.Errorf(wire.CodeForbidden, "", "only the uploader can finish an upload")
+	}
+	return s.finish(ctx, file)
+}
+
+func (s *Service) finish(ctx context.Context, file state.FileRow) (*pb.Element, error) {
+	switch {
 	case file.Received() < file.Size:
 		return nil, wire.Errorf(wire.CodeInvalid, "", "only %d of %d bytes have arrived: PUT the rest first", file.Received(), file.Size)
 	case file.Finished:

@@ -28,8 +28,8 @@ import (
 // Begin starts an upload, or finds the one that the user has started with the same key.
 func (s *Service) Begin(ctx context.Context, r state.Reader, key string, header state.FileHeader) (*pb.Upload, error) {
 	settings, limits := s.settings(r.App), s.Limits.Limits(r.App)
-	if header.Size > int64(settings.MaxBytes) {
-		return nil, wire.Errorf(wire.CodeLimit, "", "the file has %d bytes, and the setting files.size allows %d", header.Size, settings.MaxBytes)
+	if err := s.CheckSize(r.App, header.Size); err != nil {
+		return nil, err
 	}
 	sum := sha256.Sum256([]byte(string(r.Conversation) + "\x00" + string(r.User) + "\x00" + key))
 	ref := state.FileRef{Conversation: r.Conversation, ID: hex.EncodeToString(sum[:16])}
@@ -56,6 +56,14 @@ func (s *Service) Begin(ctx context.Context, r state.Reader, key string, header 
 	}, nil
 }
 
+// CheckSize refuses a file that is larger than the app allows.
+func (s *Service) CheckSize(app wire.AppID, size int64) error {
+	if limit := s.settings(app).MaxBytes; size > int64(limit) {
+		return wire.Errorf(wire.CodeLimit, "", "the file has %d bytes, and the setting files.size allows %d", size, limit)
+	}
+	return nil
+}
+
 func uploadUse(user wire.UserID, size int64) frontend.Use {
 	return frontend.Use{User: user, Class: ratelimit.UploadBytes, Amount: size, Stores: true}
 }
@@ -70,6 +78,15 @@ func (s *Service) Charge(ctx context.Context, app wire.AppID, user wire.UserID, 
 
 // receive stores the body of a PUT as parts. Parts that were stored before a failure are kept.
 func (s *Service) receive(rw http.ResponseWriter, r *http.Request, file state.FileRow) error {
+	if err := s.storeParts(rw, r, file); err != nil {
+		return err
+	}
+	httpjson.Write(rw, http.StatusOK, map[string]int64{"received": file.Received()})
+	return nil
+}
+
+// storeParts is receive without the response.
+func (s *Service) storeParts(rw http.ResponseWriter, r *http.Request, file state.FileRow) error {
 	least := cmp.Or(s.minPartSize(file.File), file.PartSize())
 	if err := checkRange(r, file.File, least); err != nil {
 		return err
@@ -99,7 +116,6 @@ func (s *Service) receive(rw http.ResponseWriter, r *http.Request, file state.Fi
 			return err
 		}
 	}
-	httpjson.Write(rw, http.StatusOK, map[string]int64{"received": file.Received()})
 	return nil
 }
 

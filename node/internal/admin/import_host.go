@@ -1,0 +1,93 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// maxImportErasures bounds the erasures that imports have running on one node. Each one scans the whole cluster.
+const maxImportErasures = 4
+
+var errErasuresRunning = errors.New("other users are being erased")
+
+// ImportHost gives the loader the node's files and its eraser.
+type ImportHost struct {
+	loader.Host
+
+	files *attachments.Service
+	erase func(context.Context, state.Erasure) (adminapi.Erased, error)
+	spawn func(func(context.Context))
+
+	mu       sync.Mutex
+	erasures map[state.Erasure]*importErasure
+}
+
+var _ loader.HistoryHost = (*ImportHost)(nil)
+
+type importErasure struct {
+	done chan struct{}
+	err  error
+}
+
+// NewImportHost returns the host. spawn runs a task that the node cancels and waits for when it stops.
+func NewImportHost(host loader.Host, files *attachments.Service, erase func(context.Context, state.Erasure) (adminapi.Erased, error), spawn func(func(context.Context))) *ImportHost {
+	return &ImportHost{Host: host, files: files, erase: erase, spawn: spawn, erasures: map[state.Erasure]*importErasure{}}
+}
+
+// StoredFiles implements [loader.HistoryHost].
+func (h *ImportHost) StoredFiles(ctx context.Context, app wire.AppID, in wire.ConversationID, ids []string) (map[string]*pb.Element, error) {
+	found, err := h.files.FindImported(ctx, app, in, ids, false)
+	stored := map[string]*pb.Element{}
+	for id, file := range found {
+		if file.Element != nil {
+			stored[id] = file.Element
+		}
+	}
+	return stored, err
+}
+
+// EraseUser implements [loader.HistoryHost]. An erasure can take longer than a batch, so it continues after ctx has
+// ended, and the repeated batch waits for the same erasure.
+func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID, finish func(context.Context) error) error {
+	target := state.Erasure{App: app, User: user}
+	job, isNew := h.erasureOf(target)
+	if job == nil {
+		return errErasuresRunning
+	}
+	if isNew {
+		h.spawn(func(ctx context.Context) {
+			if _, job.err = h.erase(ctx, target); job.err == nil {
+				job.err = finish(ctx)
+			}
+			h.mu.Lock()
+			defer h.mu.Unlock()
+			delete(h.erasures, target)
+			close(job.done)
+		})
+	}
+	select {
+	case <-job.done:
+		return job.err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// erasureOf returns the running erasure of a user, or registers a new one. It returns nil if too many are running.
+func (h *ImportHost) erasureOf(target state.Erasure) (job *importErasure, isNew bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if job = h.erasures[target]; job != nil || len(h.erasures) >= maxImportErasures {
+		return job, false
+	}
+	h.erasures[target] = &importErasure{done: make(chan struct{})}
+	return h.erasures[target], true
+}

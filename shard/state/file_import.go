@@ -1,0 +1,42 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// An import stores a file's content before it imports the file's message, and possibly before it creates the
+// conversation. The app acts for the sender, who owns the file, so that erasing the sender removes it. Until its message
+// claims it, the file is like any unsent upload: other users cannot read it, and it expires after a day.
+
+// isUploadOf reports whether an actor may complete the file, and attach it to a message.
+func (v *File) isUploadOf(actor wire.UserID) bool {
+	return v.Owner == actor || v.imported && actor == ""
+}
+
+// awaitsImport reports whether an import has stored the file, and no message has claimed it yet.
+func (v *File) awaitsImport() bool { return v.imported && v.Seq == 0 && v.Copy.Within == "" }
+
+// beginImport creates an imported file, or returns the file that has its id. It renews a file that has expired unsent.
+func (c *BeginCopy) beginImport(t *txn, h *kernel.Header) kernel.Result {
+	conv, file := t.conversation(t.Scope), loadFile(t, t.Scope, c.ID)
+	switch {
+	case h.Actor != "":
+		return refuseUserImport()
+	case c.Header.Size < 0 || c.Copy.Merged || c.Copy.Within != "":
+		return kernel.Refuse(kernel.Invalid, "an imported file needs a size, and content of its own")
+	case conv != nil && conv.live(t.Stamp) != kernel.None:
+		return kernel.Refuse(kernel.Gone, "its conversation was deleted here")
+	case file == nil:
+		file = &File{FileHeader: c.Header, Owner: c.Sender, Secret: c.Secret, Copy: c.Copy, imported: true}
+	case file.Dropped, !file.awaitsImport() && file.orphaned(t, conv, c.ID, t.Stamp):
+		return kernel.Refuse(kernel.Gone, "it was deleted here")
+	case file.Copy.Merged, !file.Finished && (!file.imported || file.Size != c.Header.Size):
+		return kernel.Refuse(kernel.Exists, "the upload of other content has its id: import it again tomorrow, when that has expired")
+	}
+	if file.awaitsImport() {
+		file.Expires = t.Stamp + unsentMillis
+		putFile(t, t.Scope, c.ID, file)
+	}
+	return kernel.Result{Data: encodeRow(file)}
+}
