@@ -15,22 +15,22 @@ import (
 
 const missingACLs = "the objects have no ACLs: turn on " + aclSwitch + ", and run the command again"
 
-// row is what is read of an object of any class. Columns are case-sensitive and encoding/json is
-// not, so an app's own column "acl" must not be decoded into a struct.
+// row is a parsed object of any class. Column names are case-sensitive and encoding/json is not, so the object must
+// not be decoded into a struct: an app may have its own column "acl".
 type row struct {
 	ID      string
 	columns map[string]json.RawMessage
 }
 
 func readRow(line []byte) (r row) {
-	_ = json.Unmarshal(line, &r.columns) // what is no object has no columns
+	_ = json.Unmarshal(line, &r.columns) // a value that is not an object has no columns
 	_ = json.Unmarshal(r.columns["objectId"], &r.ID)
 	return r
 }
 
 func (r row) hasACL() bool { return strings.HasPrefix(string(r.columns["ACL"]), "{") }
 
-// updated is in milliseconds since 1970; negative if it cannot be read.
+// updated returns updatedAt in Unix milliseconds. The result is negative if updatedAt cannot be parsed.
 func (r row) updated() int64 {
 	var at time.Time
 	_ = json.Unmarshal(r.columns["updatedAt"], &at)
@@ -49,9 +49,8 @@ func classOf(part string) string {
 
 func isExport(part string) bool { return strings.HasPrefix(part, exportDir) }
 
-// findACLs looks in the saved exports for the ACLs that classes lack. A class becomes complete if
-// an export has each of its objects, in the same version or a later one. Archives that the user
-// has put into export/ count too.
+// findACLs searches the saved exports for the ACLs that classes lack. A class becomes complete if an export has each
+// of its objects, in the same version or a later one. Archives that the user has put into export/ count too.
 func findACLs(d *folder, parts map[string]string) error {
 	exported := map[string]*names[int64]{} // by class: when each object was last updated
 	for class, part := range parts {
@@ -90,8 +89,8 @@ func findACLs(d *folder, parts map[string]string) error {
 	return nil
 }
 
-// readExported notes the objects of some classes that the archives in export/ have. It tells
-// whether there are any.
+// readExported records which objects of the given classes the archives in export/ have. It reports whether it found
+// any.
 func readExported(d *folder, exported map[string]*names[int64]) (found bool, err error) {
 	entries, err := os.ReadDir(d.at(exportDir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -101,7 +100,7 @@ func readExported(d *folder, exported map[string]*names[int64]) (found bool, err
 		if !strings.HasSuffix(e.Name(), archiveEnding) {
 			continue
 		}
-		// What comes before the damage in a broken archive can be imported, so it counts.
+		// In a damaged archive, the objects before the damage can be imported, so they count.
 		_ = eachFile(d.at(exportDir+e.Name()), func(name string, content io.Reader) error {
 			return eachObject(name, content, func(class string, line []byte) {
 				if versions := exported[class]; versions != nil {

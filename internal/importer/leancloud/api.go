@@ -22,17 +22,17 @@ import (
 )
 
 const (
-	answerTime = 90 * time.Second // for one answer; LeanCloud gives up a query after 10 s
-	mostAnswer = 64 << 20         // bytes of an answer
-	leastPause = time.Second      // before a question is asked again
-	mostPause  = time.Minute
-	mostAsked  = time.Hour // the longest pause that a server may ask for
-	firstTries = 3         // before a server that has never answered is taken for a wrong address
-	strange    = 5         // how often an answer may be no data before that is believed
-	fewest     = 10        // the smallest page
+	responseTimeout = 90 * time.Second // for one request; LeanCloud aborts a query after 10 s
+	maxResponse     = 64 << 20         // bytes
+	minBackoff      = time.Second      // before a retry
+	maxBackoff      = time.Minute
+	maxRetryAfter   = time.Hour // the longest Retry-After that is honoured
+	firstTries      = 3         // attempts before a server that has never responded counts as a wrong address
+	invalidTries    = 5         // attempts before a response that is not the API's counts as permanent
+	minPageSize     = 10        // the smallest page size
 )
 
-// api asks the server, as often as it takes and not more often than it likes.
+// api is the client for LeanCloud's REST API. It retries failed requests, and respects the server's rate limits.
 type api struct {
 	Options
 
@@ -42,10 +42,10 @@ type api struct {
 	skew     atomic.Int64 // the server's clock minus the local one, in ns
 
 	cluster       atomic.Bool // the server is a Quorate cluster
-	onlyLeanCloud bool        // that is an error
+	onlyLeanCloud bool        // a cluster as the server is an error
 
 	mu    sync.Mutex
-	until time.Time // nobody asks before: the server has said that it is too much
+	until time.Time // no request is sent before this time, because the server has responded with 429
 }
 
 func newAPI(o Options, q *quota) *api {
@@ -53,7 +53,7 @@ func newAPI(o Options, q *quota) *api {
 	transport.MaxIdleConnsPerHost = o.Parallel
 	return &api{Options: o, quota: q, http: &http.Client{
 		Transport: transport,
-		// A redirection would take the master key to another server.
+		// Following a redirect would send the master key to another server.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
@@ -63,22 +63,22 @@ type request struct {
 	path  string
 	query url.Values
 	body  string // JSON; a request with a body is a POST
-	tries int    // at most; 0: until Patience is over
+	tries int    // the maximum number of attempts; 0 means until Patience has passed
 
 	// essential requests are sent even when the daily budget is spent. There are only a few in a run.
 	essential bool
 }
 
-// probeTries is how often a request is sent that the run can do without.
+// probeTries is the number of attempts for a request that the run can do without.
 const probeTries = 3
 
 func (a *api) get(ctx context.Context, path string, query url.Values, into any) error {
 	return a.do(ctx, request{path: path, query: query}, into)
 }
 
-// do asks until there is an answer, or a refusal that stays one, and reads the answer
-// into a value. When the server has trouble with a large page, it makes the limit in the
-// query smaller, for good.
+// do sends a request and decodes the response into a value. It retries until the request succeeds, fails permanently,
+// or runs out of attempts or time. If the server keeps failing on a large page, do reduces the limit in the caller's
+// query, so later pages are smaller too.
 func (a *api) do(ctx context.Context, q request, into any) error {
 	var waited time.Duration
 	for try := 1; ; try++ {
@@ -90,12 +90,12 @@ func (a *api) do(ctx context.Context, q request, into any) error {
 			return context.Cause(ctx)
 		}
 		r := refusalOf(err)
-		if r == nil || waited >= a.Patience || a.hopeless(r, try) {
+		if r == nil || waited >= a.Patience || a.isPermanent(r, try) {
 			return err
 		}
-		pause := a.pauseAfter(r, try)
+		pause := a.backoffAfter(r, try)
 		if try == q.tries {
-			return err // the next request still waits if the server has asked for that
+			return err // the next request still waits if the server has sent 429
 		}
 		if try > 1 && r.status != http.StatusTooManyRequests {
 			shrink(q.query)
@@ -110,27 +110,27 @@ func (a *api) do(ctx context.Context, q request, into any) error {
 	}
 }
 
-// hopeless tells that asking once more will not help.
-func (a *api) hopeless(r *refusal, try int) bool {
-	if r.code == codeNoConv { // also the answer of a server that is too busy to look
+// isPermanent reports whether another attempt would not help.
+func (a *api) isPermanent(r *refusal, try int) bool {
+	if r.code == codeNoConv { // an overloaded server also returns this code
 		return try > 1
 	}
-	return r.overQuota() || !r.again() || r.status == http.StatusOK && try >= strange || !a.answered.Load() && try >= firstTries
+	return r.overQuota() || !r.again() || r.status == http.StatusOK && try >= invalidTries || !a.answered.Load() && try >= firstTries
 }
 
-// shrink asks for a smaller page, and does without the count of a condition.
+// shrink halves a query's page size, and removes the count from a query that has a condition.
 func shrink(query url.Values) {
 	if query.Has("where") {
 		query.Del("count")
 	}
-	if limit, err := strconv.Atoi(query.Get("limit")); err == nil && limit > fewest {
-		query.Set("limit", strconv.Itoa(max(limit/2, fewest)))
+	if limit, err := strconv.Atoi(query.Get("limit")); err == nil && limit > minPageSize {
+		query.Set("limit", strconv.Itoa(max(limit/2, minPageSize)))
 	}
 }
 
-// pauseAfter is how long to wait. A server that has too much makes everybody wait.
-func (a *api) pauseAfter(r *refusal, try int) time.Duration {
-	pause := backoff.Jitter(backoff.Policy{First: leastPause, Max: mostPause}.Delay(try - 1))
+// backoffAfter returns the delay before a retry. After a 429 response, it makes all other requests wait too.
+func (a *api) backoffAfter(r *refusal, try int) time.Duration {
+	pause := backoff.Jitter(backoff.Policy{First: minBackoff, Max: maxBackoff}.Delay(try - 1))
 	if r.after > 0 {
 		pause = r.after
 	}
@@ -142,8 +142,8 @@ func (a *api) pauseAfter(r *refusal, try int) time.Duration {
 	return pause
 }
 
-// turn waits until the server wants to be asked. Meanwhile it may have told somebody else to
-// wait for longer.
+// turn waits until the server's rate limit has passed. It loops, because a response to another request may extend the
+// wait.
 func (a *api) turn(ctx context.Context) error {
 	for {
 		a.mu.Lock()
@@ -174,7 +174,7 @@ func (a *api) try(ctx context.Context, q request, into any) error {
 }
 
 func (a *api) send(ctx context.Context, q request, into any) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, answerTime, fmt.Errorf("nothing came in %v", answerTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, responseTimeout, fmt.Errorf("nothing came in %v", responseTimeout))
 	defer cancel()
 	method := http.MethodGet
 	if q.body != "" {
@@ -190,34 +190,34 @@ func (a *api) send(ctx context.Context, q request, into any) error {
 	r.URL.RawQuery = q.query.Encode()
 	a.sign(r)
 	sent := a.now()
-	answer, err := a.http.Do(r)
+	response, err := a.http.Do(r)
 	if err != nil {
 		return &refusal{path: q.path, text: causeOf(ctx, err)}
 	}
-	defer func() { _ = answer.Body.Close() }() // only read
+	defer func() { _ = response.Body.Close() }() // only read
 	a.answered.Store(true)
-	if answer.Header.Get(exportHeader) != "" {
+	if response.Header.Get(exportHeader) != "" {
 		if err := a.metCluster(); err != nil {
 			return err
 		}
 	}
-	a.observeClock(sent, answer.Header)
-	body, err := io.ReadAll(io.LimitReader(answer.Body, mostAnswer+1))
-	var lines bytes.Buffer // without line breaks, so that each object is a line
+	a.observeClock(sent, response.Header)
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponse+1))
+	var lines bytes.Buffer // compacted, so that each object fits on one line
 	switch {
 	case err != nil:
 		return &refusal{path: q.path, text: causeOf(ctx, err)}
-	case answer.StatusCode < 200 || answer.StatusCode > 299 || isError(body):
-		return refused(q.path, answer, body)
-	case len(body) > mostAnswer:
-		return &refusal{path: q.path, text: fmt.Sprintf("it has more than %d MiB", mostAnswer>>20)}
+	case response.StatusCode < 200 || response.StatusCode > 299 || isError(body):
+		return refused(q.path, response, body)
+	case len(body) > maxResponse:
+		return &refusal{path: q.path, text: fmt.Sprintf("it has more than %d MiB", maxResponse>>20)}
 	case json.Compact(&lines, body) != nil || json.Unmarshal(lines.Bytes(), into) != nil:
-		return &refusal{path: q.path, status: http.StatusOK, text: beginning(body)}
+		return &refusal{path: q.path, status: http.StatusOK, text: excerpt(body)}
 	}
 	return nil
 }
 
-// causeOf says why there is no answer, without the question: it is long, and the path says it.
+// causeOf describes why there is no response. It omits the URL, which is long, because the caller adds the path.
 func causeOf(ctx context.Context, err error) string {
 	if ctx.Err() != nil {
 		return context.Cause(ctx).Error()
@@ -228,7 +228,7 @@ func causeOf(ctx context.Context, err error) string {
 	return err.Error()
 }
 
-// sign says who asks. Without TLS the key itself stays here.
+// sign authenticates a request. Without TLS it sends a signature instead of the master key.
 func (a *api) sign(r *http.Request) {
 	r.Header.Set("X-LC-Id", a.App)
 	r.Header.Set("Accept", "application/json")
@@ -243,32 +243,32 @@ func (a *api) sign(r *http.Request) {
 	r.Header.Set("X-LC-Sign", hex.EncodeToString(sum[:])+","+at+",master")
 }
 
-// retryAfter reads when the server wants to be asked again.
+// retryAfter returns the delay in a Retry-After header, or 0.
 func retryAfter(header http.Header) time.Duration {
 	text := strings.TrimSpace(header.Get("Retry-After"))
 	if seconds, err := strconv.Atoi(text); err == nil {
-		return time.Duration(max(0, min(seconds, int(mostAsked/time.Second)))) * time.Second
+		return time.Duration(max(0, min(seconds, int(maxRetryAfter/time.Second)))) * time.Second
 	}
 	at, err := http.ParseTime(text)
 	now, unknown := http.ParseTime(header.Get("Date"))
 	if err != nil || unknown != nil {
 		return 0
 	}
-	return max(0, min(at.Sub(now), mostAsked))
+	return max(0, min(at.Sub(now), maxRetryAfter))
 }
 
-// page is a list as the API gives it. That stands alone or in an object, whose names have
-// changed over the years, with the place where the list goes on.
+// page is one page of a list from the API. The API returns either a bare array, or an object with the array and a
+// cursor. The object's field names have changed over the years.
 type page struct {
 	Items []json.RawMessage
-	Next  string // empty: nowhere, or the list does not tell
-	Count *int64 // of all matches, if the query has asked for it
-	Class string // of the items, if the query has redirectClassNameForKey
+	Next  string // the cursor of the next page; empty if there is none, or the list has no cursors
+	Count *int64 // the number of all matches, if the query requested it
+	Class string // the class of the items, if the query has redirectClassNameForKey
 
-	Screening portable.Screening // of a cluster
+	Screening portable.Screening // only from a cluster
 }
 
-// UnmarshalJSON reads all forms.
+// UnmarshalJSON accepts all forms of a page.
 func (p *page) UnmarshalJSON(text []byte) error {
 	*p = page{}
 	if json.Unmarshal(text, &p.Items) == nil && p.Items != nil {
@@ -284,12 +284,12 @@ func (p *page) UnmarshalJSON(text []byte) error {
 	if json.Unmarshal(fields["screening"], &p.Screening) != nil {
 		p.Screening = portable.Screening{}
 	}
-	_ = json.Unmarshal(fields["className"], &p.Class) // most answers have none
+	_ = json.Unmarshal(fields["className"], &p.Class) // most responses have none
 	for _, name := range []string{"results", "result", "client_ids", "conv_ids"} {
 		if list, ok := fields[name]; ok && json.Unmarshal(list, &p.Items) == nil && p.Items != nil {
 			for _, name := range []string{"cursor", "next"} {
 				if next := strings.Trim(string(fields[name]), `"`); next != "" && next != "null" {
-					_ = json.Unmarshal(fields[name], &p.Next) // a text
+					_ = json.Unmarshal(fields[name], &p.Next) // a string
 					if p.Next == "" {
 						p.Next = next // a number
 					}

@@ -14,7 +14,7 @@ import (
 
 const archiveEnding = ".tar.gz"
 
-// eachFile visits the files of an archive. It reads to the end, where gzip has its checksum.
+// eachFile visits the files of an archive. It reads to the end, so that gzip verifies its checksum.
 func eachFile(archive string, visit func(name string, content io.Reader) error) error {
 	file, err := os.Open(archive)
 	if err != nil {
@@ -42,15 +42,14 @@ func eachFile(archive string, visit func(name string, content io.Reader) error) 
 	}
 }
 
-// eachObject visits the objects in a file of a data export, such as Post.0.jsonl. Other files
-// have none.
+// eachObject visits the objects in a file of a data export, such as Post.0.jsonl. It ignores other files.
 func eachObject(name string, content io.Reader, visit func(class string, line []byte)) error {
 	class, _, _ := strings.Cut(name, ".")
 	if !strings.HasSuffix(name, ".jsonl") || class == "" {
 		return nil
 	}
 	lines := bufio.NewScanner(content)
-	lines.Buffer(nil, mostAnswer)
+	lines.Buffer(nil, maxResponse)
 	for lines.Scan() {
 		if line := bytes.TrimSpace(lines.Bytes()); bytes.HasPrefix(line, []byte("{")) { // the first line is a comment
 			visit(class, line)

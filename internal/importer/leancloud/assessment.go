@@ -16,13 +16,13 @@ import (
 
 // Loss is an unusual loss of data on the server. It lasts until Confirm, or until the rows return.
 type Loss struct {
-	Before  time.Time `json:"before"` // the last fetch before it became unusual
+	Before  time.Time `json:"before"` // the last fetch before the loss became unusual
 	Parts   []string  `json:"parts"`
-	Rows    int64     `json:"rows"`              // deleted or overwritten in those parts since the last confirmation
+	Rows    int64     `json:"rows"`              // rows deleted or overwritten in those parts since the last confirmation
 	Emptied bool      `json:"emptied,omitempty"` // most of the app is gone or anonymised
 
-	// LastGood is the fetch to import. It is after Before if the app has lived on with an earlier loss.
-	// Only History sets it, and only if the history has that fetch.
+	// LastGood is the fetch to import. It is later than Before if the app kept running after an earlier loss. Only
+	// History sets it, and only if the history has that fetch.
 	LastGood time.Time `json:"lastGood,omitzero"`
 }
 
@@ -30,19 +30,19 @@ type Loss struct {
 type partTally struct {
 	loss.Tally
 
-	Before   time.Time `json:"before,omitzero"`   // while its loss is unusual: the last fetch before that
-	Unserved time.Time `json:"unserved,omitzero"` // since when the server denies a class whose file has rows
-	Rows     int64     `json:"rows,omitempty"`    // in its file of lost rows, without Expired
+	Before   time.Time `json:"before,omitzero"`   // the last fetch before the part's loss became unusual; zero if it is not unusual
+	Unserved time.Time `json:"unserved,omitzero"` // when the server stopped serving a class whose file has rows
+	Rows     int64     `json:"rows,omitempty"`    // rows in the part's file of lost rows, not counting Expired
 	Expired  int64     `json:"expired,omitempty"`
 }
 
-// unserved reports whether the server denies a class whose file has stayed.
+// unserved reports whether the server no longer serves a class whose file still has rows.
 func (c *checkpoint) unserved(part string, was partTally) bool {
 	p := c.Manifest.Parts[part]
 	return isClass(part) && c.Files[part+".jsonl"].Lines > 0 && (p.State == NotServed || !was.Unserved.IsZero() && !p.whole())
 }
 
-// servesOthers reports whether a class has become unserved or served, which changes no file.
+// servesOthers reports whether any class has become served or unserved. Such a change affects no file.
 func (c *checkpoint) servesOthers(last *checkpoint) bool {
 	for part := range c.Manifest.Parts {
 		if t := last.Tallies[part]; c.unserved(part, t) == t.Unserved.IsZero() {
@@ -52,13 +52,13 @@ func (c *checkpoint) servesOthers(last *checkpoint) bool {
 	return false
 }
 
-// assessment fills in the changes, tallies and loss of a checkpoint.
+// assessment computes the changes, tallies and loss of a checkpoint.
 //
-// It judges as the import does. Ordinary loss joins the part's tally. Unusual loss stays outside, and
-// is judged again with that of each later round, so it ends when the rows return.
+// It applies the same rules as the import. Ordinary loss is added to the part's tally. Unusual loss is kept out of
+// the tally, and is judged again together with the loss of each later round. It therefore ends when the rows return.
 type assessment struct {
-	from       *folder // has the log and the lost rows so far
-	into       *folder // has the files of next, and gets the lost rows; a reader's is its view
+	from       *folder // holds the log and the rows lost so far
+	into       *folder // holds the files of next, and receives the lost rows; for a reader, its view
 	last, next *checkpoint
 	pending    map[string][]versions.Entry
 	expired    *names[bool]     // conversations
@@ -107,7 +107,8 @@ func (a *assessment) run() (err error) {
 	return nil
 }
 
-// judges leaves out the parts that shrink by themselves, or repeat what a class says.
+// judges reports whether a part's loss is judged. It excludes parts that shrink by themselves, and parts that
+// duplicate a class.
 func (a *assessment) judges(part string) bool {
 	if part == rolesPart {
 		class := a.next.Manifest.Parts[classesPrefix+memberInfos]
@@ -140,7 +141,7 @@ func (a *assessment) tally(part string) partTally {
 		set.Hashes = slices.Clone(set.Hashes)
 	}
 	t.Since = cmp.Or(t.Since, a.next.Time.UnixMilli())
-	if a.confirms() && !a.next.Confirmed.Before(a.last.Time) { // or a round has overtaken the confirmation
+	if a.confirms() && !a.next.Confirmed.Before(a.last.Time) { // unless a round has overtaken the confirmation
 		t.Tally, t.Before = loss.Tally{Since: a.next.Confirmed.UnixMilli()}, time.Time{}
 	}
 	if !a.next.unserved(part, t) {
@@ -154,7 +155,7 @@ func (a *assessment) tally(part string) partTally {
 // round updates the lost rows of a part, and returns those that are not in its tally.
 func (a *assessment) round(part string) (*loss.Round, error) {
 	name, t := part+".jsonl", a.tally(part)
-	s := &sieve{from: a.from, part: part, next: a.next, tally: &t, expired: a.expired, tallied: cmp.Or(t.Before, a.last.Time).UnixMilli()}
+	s := &lossFilter{from: a.from, part: part, next: a.next, tally: &t, expired: a.expired, tallied: cmp.Or(t.Before, a.last.Time).UnixMilli()}
 	sift := a.pending[name] != nil || t.Rows+t.Expired > 0 && (a.confirms() || a.from != a.into)
 	if sift {
 		if err := s.run(a.into, a.pending[name]); err != nil {
@@ -167,7 +168,7 @@ func (a *assessment) round(part string) (*loss.Round, error) {
 	}
 	a.next.Tallies[part] = t
 	r := &loss.Round{Tally: t.Tally, Class: isClass(part), Rows: max(had, s.Changed+s.Dropped), Added: s.Added}
-	r.Rows, r.Peak = r.Rows-s.withheld, max(r.Peak-s.withheld, 0) // or they would hide the loss of the others
+	r.Rows, r.Peak = r.Rows-s.withheld, max(r.Peak-s.withheld, 0) // otherwise withheld rows would hide the loss of the others
 	if sift || !t.Before.IsZero() || t.Expired > 0 {
 		if err := a.countLost(r, part, s.tallied); err != nil {
 			return nil, err
@@ -186,7 +187,7 @@ func (a *assessment) countLost(r *loss.Round, part string, after int64) error {
 				a.noteDeletion(part, row)
 			}
 		}
-		if row.kind == expired && row.at > a.last.Time.UnixMilli() { // or idle rows would hide an emptied app
+		if row.kind == expired && row.at > a.last.Time.UnixMilli() { // otherwise idle rows would hide an emptied app
 			r.Rows, r.Peak = max(r.Rows-1, 0), max(r.Peak-1, 0)
 		}
 		return nil
@@ -226,7 +227,7 @@ func (a *assessment) judge(parts []string, rounds []*loss.Round) *Loss {
 	if len(l.Parts) == 0 {
 		return nil
 	}
-	if was := a.last.Manifest.Loss; was != nil && !a.confirms() && l.Rows >= was.Rows { // new rows do not make up for it
+	if was := a.last.Manifest.Loss; was != nil && !a.confirms() && l.Rows >= was.Rows { // new rows do not make up for the loss
 		l.Emptied = l.Emptied || was.Emptied
 	}
 	for part, t := range a.next.Tallies {
@@ -238,7 +239,7 @@ func (a *assessment) judge(parts []string, rounds []*loss.Round) *Loss {
 	return l
 }
 
-// warnOfLoss says what to do. Follow says it again only when the loss spreads.
+// warnOfLoss warns about a loss, and says what to do. Follow repeats the warning only when the loss spreads.
 func (f *fetch) warnOfLoss() {
 	m, dir := &f.folder.manifest, f.api.Dir
 	l := m.Loss

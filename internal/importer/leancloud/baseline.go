@@ -9,8 +9,8 @@ import (
 	"path"
 )
 
-// keepBaseline fills BaselineDir before the first change to a directory without snapshots. It
-// appears by one rename, so it is whole or absent.
+// keepBaseline fills BaselineDir before the first change to a directory without snapshots. One rename publishes it,
+// so it is either complete or absent.
 func (d *folder) keepBaseline() error {
 	if d.manifest.Run == 0 || d.manifest.Revision >= snapshotRevision || d.has(BaselineDir) {
 		return nil
@@ -29,7 +29,7 @@ func (d *folder) keepBaseline() error {
 	return errors.Join(d.syncDir(earlierDir), d.syncDir("."))
 }
 
-// stageBaseline links the files of the baseline into a directory, and syncs that.
+// stageBaseline links the files of the baseline into a directory, and syncs the directory.
 func (d *folder) stageBaseline(staging string) error {
 	dirs := map[string]bool{}
 	err := fs.WalkDir(os.DirFS(d.path), ".", func(name string, e fs.DirEntry, err error) error {
@@ -53,7 +53,8 @@ func (d *folder) stageBaseline(staging string) error {
 	return err
 }
 
-// link makes a hard link of a regular file, or else a copy. Published files are never changed in place.
+// link creates a hard link to a regular file, and otherwise a copy. Links are safe because published files are never
+// changed in place.
 func (d *folder) link(from, to string, regular bool) error {
 	if err := d.step("link " + from); err != nil {
 		return err

@@ -19,10 +19,10 @@ import (
 
 const checkpointFile = versions.Dir + "checkpoint"
 
-// checkpoint is the state of the directory after a fetch or round that has changed it. It is a
-// file with versions like any other, and takes effect when the log has marked it with a Fetched.
-// Everything in it follows from the previous one and the log's entries since, so after a crash the
-// next fetch, or a reader, can compute the missing one.
+// checkpoint is the state of the directory after a fetch or round that has changed it. It is stored in a versioned
+// file like any other, and takes effect when the log has marked it with a Fetched. A checkpoint can be derived from
+// the previous one and the log's later entries. After a crash, the next fetch or a reader can therefore compute the
+// missing one.
 type checkpoint struct {
 	Time      time.Time                   `json:"time"`
 	Files     map[string]versions.Version `json:"files"` // without uploads, which files.jsonl lists
@@ -31,17 +31,17 @@ type checkpoint struct {
 	Manifest  Manifest                    `json:"manifest"`
 
 	mark    Fetched
-	entries int // of the log, up to the mark
+	entries int // the number of log entries, up to and including the mark
 }
 
 // Fetched describes a fetch, or a round of Follow, that has changed a directory.
 type Fetched struct {
 	Time        time.Time          `json:"time"`            // when it began, by the server's clock
-	Moment      time.Time          `json:"moment,omitzero"` // that Fetch has returned
+	Moment      time.Time          `json:"moment,omitzero"` // the Manifest.Moment that Fetch returned
 	Interrupted bool               `json:"interrupted,omitempty"`
 	Changes     map[string]Changes `json:"changes,omitempty"` // by part
-	Exports     []string           `json:"exports,omitempty"` // that it has saved
-	Unusual     bool               `json:"unusual,omitempty"` // it has left the directory with a Loss
+	Exports     []string           `json:"exports,omitempty"` // the exports that the fetch saved
+	Unusual     bool               `json:"unusual,omitempty"` // the fetch left the directory with a Loss
 	Emptied     bool               `json:"emptied,omitempty"`
 }
 
@@ -64,7 +64,7 @@ func (d *folder) readCheckpoint(entry int) (*checkpoint, error) {
 	return c, err
 }
 
-// lastCheckpoint returns an empty one if there is none.
+// lastCheckpoint returns the latest checkpoint, or an empty one if there is none.
 func (d *folder) lastCheckpoint() (*checkpoint, error) {
 	for i, e := range slices.Backward(d.log.Entries()) {
 		if e.Mark != nil {
@@ -85,8 +85,8 @@ func (d *folder) pending(since *checkpoint) map[string][]versions.Entry {
 	return all
 }
 
-// unrecorded describes the latest fetch from the manifest, for when the log lacks it: it was killed,
-// is still running, or was made by a release without history.
+// unrecorded describes the latest fetch from the manifest. It is for a fetch that the log lacks, because it was
+// killed, is still running, or was made by a release without history.
 func (m *Manifest) unrecorded() Fetched {
 	if !m.Round.IsZero() {
 		return Fetched{Time: m.Round, Interrupted: true}
@@ -111,7 +111,7 @@ func (d *folder) catchUp() (err error) {
 	return d.checkpoint(d.manifest.unrecorded(), false)
 }
 
-// tolerate lets a fetch continue with a damaged history: it may be the last chance to reach the server.
+// tolerate lets a fetch continue with a damaged history, because this may be the last chance to reach the server.
 func (d *folder) tolerate(err error) error {
 	if d.say == nil || !errors.Is(err, versions.ErrDamaged) {
 		return err
@@ -120,8 +120,8 @@ func (d *folder) tolerate(err error) error {
 	return nil
 }
 
-// checkpoint records the directory if it has changed, and brings the manifest's Loss up to date.
-// The caller saves the manifest. Ended means that the round has just run to its end.
+// checkpoint records the directory if it has changed, and updates the manifest's Loss. The caller must save the
+// manifest. The parameter ended means that the round has just run to completion.
 func (d *folder) checkpoint(round Fetched, ended bool) error {
 	last := d.last
 	next, err := d.present(last)
@@ -146,7 +146,8 @@ func (d *folder) checkpoint(round Fetched, ended bool) error {
 	return nil
 }
 
-// present begins the checkpoint after last. After the first call only replaced files are read.
+// present returns a new checkpoint with the directory's current files. After the first call, it reads only the files
+// that were replaced since last.
 func (d *folder) present(last *checkpoint) (*checkpoint, error) {
 	next := &checkpoint{Time: last.Time, Files: map[string]versions.Version{}, Manifest: d.manifest}
 	sizes, err := d.dataFiles()
@@ -156,7 +157,7 @@ func (d *folder) present(last *checkpoint) (*checkpoint, error) {
 	replaced := d.pending(last)
 	for name, size := range sizes {
 		if name == messagesFile && !d.manifest.Rewriting {
-			size = min(size, d.manifest.Parts[messagesPart].Bytes) // the rest will be cut off
+			size = min(size, d.manifest.Parts[messagesPart].Bytes) // the rest will be truncated
 		}
 		v, known := last.Files[name]
 		if !known || !d.verified || v.Size != size || replaced[name] != nil {
@@ -198,7 +199,7 @@ func (d *folder) commit(c *checkpoint) error {
 			return err
 		}
 	}
-	for _, dir := range []string{classesPrefix, "lists", exportDir} { // a power cut must not undo what the mark names
+	for _, dir := range []string{classesPrefix, "lists", exportDir} { // a power failure must not lose the files that the mark refers to
 		if err := d.syncDir(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -206,7 +207,7 @@ func (d *folder) commit(c *checkpoint) error {
 	if err := d.revise(checkpointFile, func(w io.Writer) error { return writeJSON(w, c) }); err != nil {
 		return err
 	}
-	mark, _ := json.Marshal(c.mark) // its times were just written
+	mark, _ := json.Marshal(c.mark) // cannot fail, because the same times were just encoded
 	if err := d.log.Mark(checkpointFile, mark); err != nil {
 		return fmt.Errorf("record the fetch: %w", err)
 	}
@@ -214,7 +215,7 @@ func (d *folder) commit(c *checkpoint) error {
 	return nil
 }
 
-// revise is like replace, and keeps the earlier version.
+// revise is like replace, but keeps the earlier version in the history.
 func (d *folder) revise(name string, write func(io.Writer) error) error {
 	if name == messagesFile && d.has(name) {
 		v, err := d.log.Measure(name, math.MaxInt64)

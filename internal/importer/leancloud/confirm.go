@@ -13,12 +13,12 @@ import (
 	"github.com/quorate/quorate/internal/importer/leancloud/versions"
 )
 
-// confirmedFile has the time of the last fetch whose loss a person has accepted. Fetches only read it.
+// confirmedFile holds the time of the last fetch whose loss an operator has accepted. Fetches only read it.
 const confirmedFile = versions.Dir + "confirmed"
 
-// Confirm accepts the loss that History has returned, which may be nil. It fails if a later or a killed
-// fetch has found more. The history stays. If a fetch is running, its current round is not covered, and
-// it updates the manifest with its next one. Confirm does nothing to a path without a history.
+// Confirm accepts the loss that History has returned, which may be nil. It fails if a later fetch, or a killed one,
+// has found more. The history is kept. If a fetch is running, its current round is not covered, and it updates the
+// manifest in its next round. Confirm does nothing if the path has no history.
 func Confirm(dir string, seen *Loss) error {
 	if !newFolder(dir).has(checkpointFile) {
 		return nil

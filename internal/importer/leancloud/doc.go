@@ -1,26 +1,27 @@
-// Package leancloud takes everything out of an app that LeanCloud's documented
-// REST API gives, and puts it into a directory of plain files. It does the same
-// with an app of a Quorate cluster, as far as that serves the same calls.
+// Package leancloud fetches all data that LeanCloud's documented REST API provides for an app, and saves it in a
+// directory of plain files. It can also fetch an app of a Quorate cluster, as far as the cluster serves the same API.
 //
-// A directory has parts, and most are one file of JSON lines. survey.go finds out at the start
-// what the server gives. classes.go fills a part from a class, messages.go from the history, and
-// lists.go with the answers to questions about the objects that are there already. exports.go
-// gets LeanCloud's own exports. folder.go keeps all on the disk, and quota.go counts the requests.
-// refresh.go decides what a continued run reads again, and follow.go does that for a live app.
-// checkpoint.go records each fetch in the history, and assessment.go judges what it has lost.
+// A directory consists of parts, and most parts are one JSON Lines file. The files of this package are:
 //
-// What always holds:
+//   - survey.go probes what the server provides, at the start of a run.
+//   - classes.go fetches a class, and messages.go the message history.
+//   - lists.go fetches a list, with one lookup for each object that was already fetched.
+//   - exports.go runs and downloads LeanCloud's own exports.
+//   - folder.go stores everything on disk, and quota.go counts the requests.
+//   - refresh.go decides what a continued run reads again, and follow.go does the same for a live app.
+//   - checkpoint.go records each fetch in the history, and assessment.go judges what the server has lost.
 //
-//   - The manifest counts lines only after they are synced, and what stands behind the
-//     counted ones is cut off when a part is opened. So the process may end anywhere,
-//     and nothing is there twice or missing when it is started again.
+// The invariants are:
+//
+//   - The manifest counts lines only after they are synced, and uncounted lines are truncated when a part is opened.
+//     The process may therefore stop at any point, and nothing is duplicated or missing after a restart.
 //   - A part is complete only if nothing is known to be missing, and the app does not look emptied.
-//   - No line of an earlier fetch ever disappears from the directory. AsOf restores each fetch.
-//   - A moment or a snapshot never claims a later time than the first read that it rests on.
-//   - Objects stay as the server gave them, to the last digit; only white space
-//     between their parts goes, so that each is one line. A file without a URL gets one.
-//   - Files are readable by their owner alone, and the master key goes to the API
-//     server alone: never into a file, a log, or along with a redirection.
+//   - No line of an earlier fetch ever disappears from the directory. AsOf can restore each fetch.
+//   - A moment or a snapshot never claims a later time than the first read that it is based on.
+//   - Objects are stored exactly as the server returned them, with two exceptions: white space between tokens is
+//     removed so that each object is one line, and a file without a URL gets one.
+//   - Only their owner can read the files. The master key is sent only to the API server. It is never written to a
+//     file or a log, and never follows a redirect.
 //
 // docs/leancloud/export.md describes the directory.
 package leancloud

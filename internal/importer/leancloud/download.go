@@ -17,12 +17,11 @@ import (
 )
 
 const (
-	fileTries = 4           // a file is asked for so often in a run
-	fileStall = time.Minute // without a byte
+	fileTries = 4           // attempts for each file in a run
+	fileStall = time.Minute // the longest wait for the next byte
 )
 
-// downloader saves what a URL leads to. It never sends the app's id or keys, so it costs no
-// quota either.
+// downloader saves the contents of URLs. It never sends the app's ID or keys, so it uses no quota.
 type downloader struct {
 	api    *api
 	folder *folder
@@ -37,7 +36,7 @@ func newDownloader(a *api, d *folder) *downloader {
 	return &downloader{api: a, folder: d, http: &http.Client{Transport: transport}}
 }
 
-// get downloads a file of at most limit bytes, and tries again while that may help.
+// get downloads a file of at most limit bytes, and retries after temporary failures.
 func (d *downloader) get(ctx context.Context, from, name string, limit int64) (measured, error) {
 	for try := 1; ; try++ {
 		m, err := d.once(ctx, from, name, limit)
@@ -48,36 +47,36 @@ func (d *downloader) get(ctx context.Context, from, name string, limit int64) (m
 		if r == nil || try == fileTries || !r.again() {
 			return m, err
 		}
-		if err := d.api.sleep(ctx, d.api.pauseAfter(r, try)); err != nil {
+		if err := d.api.sleep(ctx, d.api.backoffAfter(r, try)); err != nil {
 			return m, err
 		}
 	}
 }
 
-// once writes a file as a whole. It goes on as long as bytes come.
+// once makes one attempt to download a file, and writes it atomically. It times out only if no bytes arrive.
 func (d *downloader) once(ctx context.Context, from, name string, limit int64) (m measured, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	stalled := time.AfterFunc(fileStall, func() { cancel(fmt.Errorf("nothing came in %v", fileStall)) })
 	defer stalled.Stop()
-	shown, _, _ := strings.Cut(from, "?") // the query of a link may be its secret
+	shown, _, _ := strings.Cut(from, "?") // the query string may hold a secret
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, from, http.NoBody)
 	if err != nil || !isDownload(r.URL) {
 		return m, &refusal{status: incomplete, text: fmt.Sprintf("%.200q is not a URL", shown)}
 	}
-	answer, err := d.http.Do(r)
+	response, err := d.http.Do(r)
 	if errors.Is(err, outbound.ErrPrivate) {
 		return m, &refusal{status: incomplete, text: privateAddress(shown, err)}
 	}
 	if err != nil {
 		return m, &refusal{path: shown, text: causeOf(ctx, err)}
 	}
-	defer func() { _ = answer.Body.Close() }() // only read
-	if answer.StatusCode != http.StatusOK {
-		return m, &refusal{path: shown, status: answer.StatusCode, after: retryAfter(answer.Header), download: true}
+	defer func() { _ = response.Body.Close() }() // only read
+	if response.StatusCode != http.StatusOK {
+		return m, &refusal{path: shown, status: response.StatusCode, after: retryAfter(response.Header), download: true}
 	}
 	hash := sha256.New()
-	body := &download{from: io.LimitReader(answer.Body, limit+1), alive: func() { stalled.Reset(fileStall) }}
+	body := &download{from: io.LimitReader(response.Body, limit+1), alive: func() { stalled.Reset(fileStall) }}
 	err = d.folder.replace(name, func(w io.Writer) error {
 		if m.bytes, err = io.Copy(io.MultiWriter(w, hash), body); m.bytes > limit {
 			return &refusal{status: incomplete, text: fmt.Sprintf("%.200s has more than %d GiB", shown, limit>>30)}
@@ -102,7 +101,7 @@ func privateAddress(shown string, err error) string {
 	return fmt.Sprintf("%.200s is in a private network, and --file-domain does not name it", shown)
 }
 
-// download tells errors of the network from those of the disk.
+// download is a reader that distinguishes network errors from disk errors.
 type download struct {
 	from  io.Reader
 	alive func()

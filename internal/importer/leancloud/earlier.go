@@ -10,14 +10,14 @@ import (
 	"github.com/quorate/quorate/internal/plural"
 )
 
-// earlierDir has what fetches have replaced. The import reads no rows from it.
+// earlierDir holds what fetches have replaced. The import reads no rows from it.
 const earlierDir = "earlier/"
 
-// publish puts the new file of a part in the place of the old one, and loses no line of that:
+// publish replaces a part's old file with the new one, without losing any line of the old file:
 //
 //   - An empty file replaces nothing unless it is complete.
-//   - An incomplete file takes over the old lines that it lacks.
-//   - So does a list, for each conversation that the server did not find.
+//   - An incomplete file inherits the old lines that it lacks.
+//   - A list also inherits the lines of each conversation that the server did not find.
 //   - If a complete file lacks old lines, they were deleted. The history keeps them.
 func (w *writer) publish(final string) error {
 	old, err := w.dir.measure(final)
@@ -45,7 +45,7 @@ func (w *writer) publish(final string) error {
 	return w.dir.log.Replace(final, w.path)
 }
 
-// preserve notes what becomes of the lines that only the old file has.
+// preserve handles the lines that only the old file has, and describes the outcome in the part's note.
 func (w *writer) preserve(final string) error {
 	kept, missing, err := w.compare(final)
 	if err == nil && kept > 0 {
@@ -97,7 +97,7 @@ func (w *writer) isUnanswered(line []byte) (ok bool) {
 	return ok
 }
 
-// rowKey returns what stays the same when the object, message or item of a line is changed.
+// rowKey returns a key that stays the same when the object, message or item of a line changes.
 func rowKey(part string, line []byte) string {
 	switch {
 	case part == filesPart || isClass(part):
@@ -109,7 +109,7 @@ func rowKey(part string, line []byte) string {
 		owner
 		Item json.RawMessage `json:"item"`
 	}
-	_ = json.Unmarshal(line, &l) // this command has written it
+	_ = json.Unmarshal(line, &l) // this package wrote it
 	if part == schemasPart || part == unreadPart {
 		return l.key()
 	}

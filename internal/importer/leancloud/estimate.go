@@ -10,8 +10,8 @@ import (
 // shutdown is when LeanCloud deletes all data.
 func shutdown() time.Time { return time.Date(2027, 1, 11, 16, 0, 0, 0, time.UTC) } // 2027-01-12 in Beijing
 
-// estimate is about how many requests the rest of the run needs. It leaves out messages and
-// subscribers, which nothing counts beforehand, and takes each conversation for a chat of two.
+// estimate returns about how many requests the rest of the run needs. It omits messages and subscribers, which cannot
+// be counted in advance, and assumes that each conversation has two members.
 func (f *fetch) estimate() (objects, relations, chats int64) {
 	left := func(part string, requests int64) int64 {
 		if slices.Contains(f.api.Skip, part) || f.settled(part) {
@@ -34,7 +34,7 @@ func (f *fetch) estimate() (objects, relations, chats int64) {
 	return objects, relations, left(mutedPart, n) + left(blockedPart, n) + left(blockingPart, 2*n) + left(unreadPart, 2*n)
 }
 
-// size is about how many objects a class has.
+// size returns the approximate number of objects in a class.
 func (f *fetch) size(class string) int64 {
 	if p := f.folder.part(f.parts[class]); p.whole() {
 		return p.Lines
@@ -42,7 +42,7 @@ func (f *fetch) size(class string) int64 {
 	return f.survey.samples[class].count
 }
 
-// sayEstimate tells what the run costs, and warns if the days that are left are too few.
+// sayEstimate prints the cost of the run, and warns if it cannot finish before the shutdown.
 func (f *fetch) sayEstimate() {
 	if f.survey.cluster || f.api.quota.stopped() != nil {
 		return

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Nothing but an export shows a change of class permissions, so a schema export is renewed by age.
+// Only an export shows a change of class permissions, so a schema export is renewed when it reaches these ages.
 const (
 	schemaAge          = time.Hour
 	schemaAgeFollowing = 24 * time.Hour
@@ -20,8 +20,8 @@ type exportedUsers struct {
 	versions *names[int64]
 }
 
-// renew starts another job for each export that began before this fetch and is known to lack
-// something. A job of this fetch is never renewed, or a live app would keep it from ending.
+// renew starts another job for each export that began before this fetch and is known to be outdated. It never renews
+// a job of this fetch, because the fetch of a live app would then never end.
 func (x *exports) renew(ctx context.Context) error {
 	if err := x.assess(); err != nil {
 		return err
@@ -62,8 +62,8 @@ func (x *exports) outdated(e *export, state Export) bool {
 
 func beforeNoon(t time.Time) bool { return inBeijing(t).Hour() < lastHour }
 
-// mayStart spaces the jobs of Follow, since each sends the app's owner an e-mail. A new day and
-// the last half hour in which LeanCloud accepts jobs each allow one more.
+// mayStart limits how often Follow starts jobs, since each job sends the app's owner an e-mail. It allows one extra
+// job at the start of a day, and one in the last half hour in which LeanCloud accepts jobs.
 func (x *exports) mayStart(state Export) bool {
 	if x.f.following == nil {
 		return true

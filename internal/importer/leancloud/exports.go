@@ -23,35 +23,35 @@ const (
 )
 
 const (
-	firstPoll  = 2 * time.Second // doubles
+	firstPoll  = 2 * time.Second // doubles with each poll
 	slowPoll   = 5 * time.Minute
 	checkEvery = time.Minute    // while other parts are being fetched
-	staleJob   = 48 * time.Hour // then a job that still runs is given up
+	staleJob   = 48 * time.Hour // a job that runs longer is abandoned
 	mostStarts = 2              // jobs of one kind in a round; each sends the app's owner an e-mail
 	lastHour   = 12             // LeanCloud accepts no job from this hour on
-	mostExport = int64(1) << 40 // bytes
+	maxExport  = int64(1) << 40 // bytes
 )
 
-// exports starts LeanCloud's export jobs, and downloads their results. Each run takes one new
-// export of each kind. The manifest remembers a job, so a later run can download it.
+// exports starts LeanCloud's export jobs, and downloads their results. Each run gets one new export of each kind. The
+// manifest records a job, so a later run can download its result.
 type exports struct {
 	f     *fetch
 	kinds []*export
 }
 
-// export is one kind of them.
+// export is one kind of export.
 type export struct {
 	part, body string
-	holds      string // what only it has
+	holds      string // describes the data that only this export has
 
 	starts  int
 	polled  time.Time
-	blocked bool      // no more is tried in this round
-	queued  bool      // it was refused while the other job ran, and is tried again after that
-	later   time.Time // when it is worth trying again
+	blocked bool      // no more attempts in this round
+	queued  bool      // it was refused while the other job ran, and is retried after that job
+	later   time.Time // when a retry may succeed
 }
 
-// job is the server's answer about one.
+// job is the server's status of an export job.
 type job struct {
 	ID     string `json:"id"`
 	Status string `json:"status"`
@@ -65,7 +65,7 @@ func newExports(f *fetch) *exports {
 	}}
 }
 
-// advance takes each export one step further.
+// advance moves each export one step forward.
 func (x *exports) advance(ctx context.Context) error {
 	for _, e := range x.kinds {
 		if err := x.step(ctx, e); err != nil {
@@ -98,8 +98,8 @@ func (x *exports) step(ctx context.Context, e *export) error {
 	return x.start(ctx, e)
 }
 
-// check advances now and then, less often as a job gets older: a download link may expire while a
-// long run goes on.
+// check calls advance periodically, less often as a job gets older. Otherwise a download link could expire during a
+// long run.
 func (x *exports) check(ctx context.Context) error {
 	due := slices.ContainsFunc(x.kinds, func(e *export) bool {
 		age := e.polled.Sub(x.f.folder.export(e.part).Started)
@@ -111,8 +111,8 @@ func (x *exports) check(ctx context.Context) error {
 	return x.advance(ctx)
 }
 
-// finish waits for the jobs. One of an earlier fetch may turn out to be outdated, and is then
-// replaced. Follow waits only for a job that it has just started.
+// finish waits for the jobs. If a job of an earlier fetch turns out to be outdated, it is replaced. Follow waits only
+// for a job that it has just started.
 func (x *exports) finish(ctx context.Context) error {
 	starts := func() int { return x.kinds[0].starts + x.kinds[1].starts }
 	if x.f.following != nil && starts() == 0 {
@@ -128,7 +128,7 @@ func (x *exports) finish(ctx context.Context) error {
 	return x.finish(ctx)
 }
 
-// await polls until the jobs are done, or Patience is over.
+// await polls until the jobs are done, or until Patience has passed.
 func (x *exports) await(ctx context.Context) error {
 	var waited time.Duration
 	poll := backoff.Policy{First: firstPoll, Max: slowPoll}
@@ -155,10 +155,10 @@ func (x *exports) runs(e *export) bool {
 	return x.f.folder.export(e.part).Job != "" && x.f.folder.part(e.part).State == Partial
 }
 
-// running tells that a job is waited for.
+// running reports whether any job is pending.
 func (x *exports) running() bool { return slices.ContainsFunc(x.kinds, x.runs) }
 
-// resume is when another round can get an export that is missing; zero if waiting does not help.
+// resume returns when another round can get a missing export, or zero if waiting does not help.
 func (x *exports) resume() (at time.Time) {
 	for _, e := range x.kinds {
 		if x.runs(e) {
@@ -190,7 +190,7 @@ func (x *exports) start(ctx context.Context, e *export) error {
 	return x.note(e, state, Partial, "LeanCloud is still exporting")
 }
 
-// notStarted notes why LeanCloud has not accepted a job, and what the user can do.
+// notStarted records why LeanCloud has not accepted a job, and what the user can do.
 func (x *exports) notStarted(e *export, r *refusal) error {
 	now, state := x.f.api.serverNow(), x.f.folder.export(e.part)
 	e.blocked = true
@@ -218,7 +218,7 @@ func (x *exports) notStarted(e *export, r *refusal) error {
 	return x.note(e, state, s, note)
 }
 
-// warn says why an export has not started. Each reason is given in full once, also over several rounds.
+// warn prints why an export has not started. It prints each reason in full only once, even across rounds.
 func (x *exports) warn(e *export, state Export, reason string) {
 	warned := x.f.warned[reason]
 	if slices.Contains(warned, e.part) {
@@ -238,7 +238,7 @@ func (x *exports) warn(e *export, state Export, reason string) {
 	}
 }
 
-// poll asks for the state of a job, and saves its result if that is ready.
+// poll queries the status of a job, and saves its result if it is ready.
 func (x *exports) poll(ctx context.Context, e *export) error {
 	state := x.f.folder.export(e.part)
 	e.polled = x.f.api.serverNow()
@@ -262,8 +262,8 @@ func (x *exports) poll(ctx context.Context, e *export) error {
 	return err
 }
 
-// failed keeps a job whose result may be had later. It drops one that has failed or whose link
-// has expired, so that another is started.
+// failed handles an error from a job. It keeps the job if its result may be available later. It drops a job that has
+// failed or whose link has expired, so that another one is started.
 func (x *exports) failed(e *export, state Export, r *refusal) error {
 	if r.overQuota() || r.again() && x.f.api.serverNow().Sub(state.Started) <= staleJob {
 		e.blocked = true
@@ -277,11 +277,11 @@ func (x *exports) failed(e *export, state Export, r *refusal) error {
 	return x.note(e, state, Partial, r.Error())
 }
 
-// save downloads an archive and verifies it. One that cannot be read stays under another name.
+// save downloads an archive and verifies it. An unreadable archive is kept under another name.
 func (x *exports) save(ctx context.Context, e *export, state Export, link string) error {
 	d := x.f.folder
 	unverified := e.part + ".unverified"
-	got, err := x.f.downloads.get(ctx, link, unverified, mostExport)
+	got, err := x.f.downloads.get(ctx, link, unverified, maxExport)
 	if err != nil {
 		return err
 	}
@@ -312,7 +312,7 @@ func (a Archive) describe() string {
 	return fmt.Sprintf("%s, as of %s Beijing time", a.File, inBeijing(a.Started).Format("2006-01-02 15:04"))
 }
 
-// lacks names what an archive should have and has not.
+// lacks describes the expected data that is missing from an archive, or returns "".
 func (x *exports) lacks(e *export, a Archive) string {
 	switch {
 	case e.part == schemaExport && len(a.Classes) == 0 && len(x.f.schemas) > 0:
@@ -323,9 +323,9 @@ func (x *exports) lacks(e *export, a Archive) string {
 	return ""
 }
 
-// supersede moves older archives into the history, since importing them would bring back deleted
-// objects. It returns those that stay, because they have a class that the new one lacks and the app
-// still has. An empty archive supersedes nothing.
+// supersede moves older archives into the history, since importing them would restore deleted objects. It keeps and
+// returns the archives that have a class which the app still has and the new archive lacks. An empty archive
+// supersedes nothing.
 func (x *exports) supersede(older []Archive, a Archive) (kept []Archive, err error) {
 	for _, old := range older {
 		covered := true
@@ -342,7 +342,7 @@ func (x *exports) supersede(older []Archive, a Archive) (kept []Archive, err err
 	return kept, nil
 }
 
-// note records the state of an export, and what is missing as long as it is not complete.
+// note records the state of an export. If the export is not complete, the part's note says what is missing.
 func (x *exports) note(e *export, state Export, s State, note string) error {
 	p := Part{State: s, Note: note}
 	n := len(state.Archives)

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// The classes that the API's other calls are about.
+// The built-in classes that the API's other endpoints refer to.
 const (
 	conversations = "_Conversation"
 	memberInfos   = "_ConversationMemberInfo"
@@ -26,12 +26,12 @@ const (
 const (
 	messagesPart  = "messages"
 	schemasPart   = "schemas"
-	classesPrefix = "classes/" // of the parts that are a class
+	classesPrefix = "classes/" // the prefix of the parts that hold a class
 
 	installationsPart = classesPrefix + "_Installation"
 )
 
-// Skippable returns the parts that can be left out, beside classes.
+// Skippable returns the parts that can be skipped, other than classes.
 func Skippable() []string {
 	names := []string{messagesPart, dataExport, schemaExport}
 	for _, l := range lists() {
@@ -50,31 +50,31 @@ type fetch struct {
 	survey    survey
 	following *FollowOptions // nil in Fetch
 
-	rounds    int                // that have begun
+	rounds    int                // the number of rounds that have begun
 	moment    time.Time          // when this round began, by the server's clock
-	since     time.Time          // what is older is refreshed: the first round's moment, and in Follow this round's
+	since     time.Time          // older data is refreshed; the moment of the first round, or in Follow of the current round
 	allowance int64              // requests left for refreshing cheap parts
-	ages      map[string]listAge // of the lists that this round has published
-	behind    bool               // a list has answers that this round wanted to renew and could not
-	failing   map[string]string  // by list, listPlace.Failing of the last round
+	ages      map[string]listAge // for the lists that this round has published
+	behind    bool               // this round could not renew all the responses that it wanted to
+	failing   map[string]string  // the last round's listPosition.Failing, by list
 
 	collected map[string]bool // exports that were downloaded
 	exported  exportedUsers
 
 	schemas map[string]json.RawMessage // by class
-	unnamed *refusal                   // why the server does not name its classes
+	unnamed *refusal                   // why the server does not list its classes
 	classes []string                   // in the order in which they are fetched
 	parts   map[string]string          // the name of each class's part
 
-	noLimit    sync.Map          // groups of questions whose endpoint refuses the parameter limit
+	noLimit    sync.Map          // groups of lookups whose endpoint refuses the parameter limit
 	reversible map[relation]bool // results of trials
 
 	warned     map[string][]string // by reason, the exports that were reported as not started
 	warnedLoss string              // what the last warning about a Loss was about
 }
 
-// Fetch takes an app into a directory, or goes on with that. What a server does not give
-// is no error: the manifest tells.
+// Fetch saves an app to a directory, or resumes doing so. Data that the server does not provide is not an error, but
+// is recorded in the manifest.
 func Fetch(ctx context.Context, o Options) (m *Manifest, err error) {
 	f, err := newFetch(o)
 	if err != nil {
@@ -157,7 +157,7 @@ func (f *fetch) round(ctx context.Context) error {
 		return err
 	}
 	if err := f.all(ctx); err != nil {
-		return errors.Join(err, d.checkpoint(d.manifest.unrecorded(), false), d.save()) // with the requests that were sent
+		return errors.Join(err, d.checkpoint(d.manifest.unrecorded(), false), d.save()) // also saves the count of requests
 	}
 	return f.conclude()
 }
@@ -190,8 +190,8 @@ func (f *fetch) begin(ctx context.Context, began time.Time) error {
 	return d.begin()
 }
 
-// needsRun reports whether a new run begins. In Follow, a part that keeps failing holds up the
-// renewal of the others for a day at most.
+// needsRun reports whether a new run must begin. In Follow, a part that keeps failing delays the renewal of the
+// others by at most a day.
 func (f *fetch) needsRun() bool {
 	d := f.folder
 	if f.following == nil || d.manifest.Revision < revision {
@@ -201,8 +201,8 @@ func (f *fetch) needsRun() bool {
 	return !d.continues() && age >= sweepEvery || f.rounds > 0 && !f.behind && age >= 24*time.Hour
 }
 
-// all fetches everything. What cannot be replaced comes first, in case the quota or the time runs
-// out: LeanCloud's export is started, then come classes and messages, then the lists.
+// all fetches everything. Irreplaceable data comes first, in case the quota or the time runs out. It starts
+// LeanCloud's export, then fetches classes and messages, and then the lists.
 func (f *fetch) all(ctx context.Context) error {
 	if err := f.exports.advance(ctx); err != nil {
 		return err
@@ -233,7 +233,7 @@ func (f *fetch) objects(ctx context.Context) error {
 	if err := f.fill(ctx, schemasPart, false, f.keepSchemas); err != nil {
 		return err
 	}
-	return f.together(ctx, len(f.classes)+1, func(ctx context.Context, i int) error {
+	return f.forEach(ctx, len(f.classes)+1, func(ctx context.Context, i int) error {
 		if i == len(f.classes) {
 			return f.fill(ctx, messagesPart, true, f.messages)
 		}
@@ -248,8 +248,8 @@ func (f *fetch) objects(ctx context.Context) error {
 	})
 }
 
-// conclude notes when to go on, and ends the run if nothing is left of it. An export that
-// cannot be started does not keep it open.
+// conclude records when to resume, and ends the run if no work is left. An export that cannot be started does not
+// keep the run open.
 func (f *fetch) conclude() error {
 	m, now := &f.folder.manifest, f.api.now()
 	m.Resume, m.Moment, m.Allowed = f.exports.resume(), m.overallMoment(), f.api.quota.allowed()
@@ -268,7 +268,7 @@ func (f *fetch) conclude() error {
 	return f.folder.end(round, !f.unfinished() && !f.behind && !f.exports.running())
 }
 
-// keepSchemas writes what the server has said of its classes.
+// keepSchemas writes the schemas that the server has returned.
 func (f *fetch) keepSchemas(_ context.Context, w *writer) error {
 	if f.unnamed != nil && !f.survey.cluster && len(f.api.Classes) == 0 {
 		return &refusal{status: incomplete, text: fmt.Sprintf("the app's own classes are unknown, so name them with --class: %v", f.unnamed)}
@@ -283,8 +283,8 @@ func (f *fetch) keepSchemas(_ context.Context, w *writer) error {
 	return errors.Join(w.restart(), w.add(lines, nil))
 }
 
-// together does n things, a few at a time. The first error ends all.
-func (f *fetch) together(ctx context.Context, n int, do func(ctx context.Context, i int) error) error {
+// forEach calls do n times, with at most Options.Parallel calls at once. The first error cancels the others.
+func (f *fetch) forEach(ctx context.Context, n int, do func(ctx context.Context, i int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var working sync.WaitGroup
@@ -305,17 +305,17 @@ func (f *fetch) together(ctx context.Context, n int, do func(ctx context.Context
 	return context.Cause(ctx)
 }
 
-// named tells whether a part is a class that somebody has asked for by its name.
+// named reports whether a part is a class that Options.Classes names.
 func (f *fetch) named(part string) bool {
 	class, ok := strings.CutPrefix(part, classesPrefix)
 	return ok && slices.Contains(f.api.Classes, class)
 }
 
-// cheapRetry is the most requests that a refused part may have cost to be tried again in the
-// same run. Repeating a dearer one every day would starve the parts after it.
+// cheapRetry is the most requests that a refused part may have cost and still be retried in the same run. Retrying a
+// more expensive part every day would starve the parts after it.
 const cheapRetry = 30
 
-// settled tells that this run is done with a part.
+// settled reports whether this run is done with a part.
 func (f *fetch) settled(name string) bool {
 	switch p := f.folder.part(name); {
 	case p.State == Complete:
@@ -329,8 +329,8 @@ func (f *fetch) settled(name string) bool {
 	}
 }
 
-// fill lets somebody fill a part, and notes what came of it. An error
-// is one of this machine, and ends the run.
+// fill opens a part, calls a function to fill it, and records the outcome. It returns only local errors, which end
+// the run.
 func (f *fetch) fill(ctx context.Context, name string, grows bool, fill func(context.Context, *writer) error) error {
 	if slices.Contains(f.api.Skip, name) {
 		return f.folder.skip(name, "")
@@ -353,7 +353,7 @@ func (f *fetch) fill(ctx context.Context, name string, grows bool, fill func(con
 	return w.end(f.verdict(name, r))
 }
 
-// verdict is the state and the note of a part that a refusal has ended.
+// verdict returns the state and the note of a part that a refusal has ended.
 func (f *fetch) verdict(name string, r *refusal) (State, string) {
 	switch {
 	case r.overQuota():
@@ -373,10 +373,10 @@ func (f *fetch) verdict(name string, r *refusal) (State, string) {
 	}
 }
 
-// garbled is a refusal of an answer that has the right form and cannot be true.
+// garbled returns the refusal for a response that is well-formed but cannot be correct.
 func garbled(path, format string, args ...any) error {
 	return &refusal{path: path, status: http.StatusOK, text: fmt.Sprintf(format, args...)}
 }
 
-// notServed is a refusal that gives a part the state NotServed.
+// notServed returns a refusal that gives a part the state NotServed.
 func notServed(why string) error { return &refusal{status: http.StatusNotFound, text: why} }

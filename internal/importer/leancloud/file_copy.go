@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/internal/filecheck"
 )
 
-// fileCopy checks and repairs the directory's copy of one file. Content that loses against other
-// content moves to earlier/.
+// fileCopy checks and repairs the directory's copy of one file. If there are two different contents, the worse one
+// moves to earlier/.
 type fileCopy struct {
 	folder *folder
 	object *fileObject
@@ -40,8 +40,8 @@ func (c *fileCopy) damaged() bool {
 	return c.last.SHA256 != "" && c.last.SHA256 != c.digest.SHA256 && c.mismatch(c.last.Digest) == "" && !c.object.Meta.Confirms(c.digest)
 }
 
-// stamp is the modification time that a copy gets once it is found good: when the file was
-// uploaded. Any write changes that time, so later runs need not read a copy that still has it.
+// stamp returns the modification time that a verified copy gets, which is the file's upload time. Any write changes
+// that time, so later runs need not read a copy that still has it.
 func (c *fileCopy) stamp() time.Time {
 	created, err := time.Parse(time.RFC3339, c.object.Created)
 	if err != nil {
@@ -85,12 +85,12 @@ func (c *fileCopy) read(name string) (filecheck.Digest, error) {
 	return filecheck.Read(f)
 }
 
-// download tries the addresses until the copy is good. It returns why the last one failed.
+// download tries the addresses until the copy is good. It returns why the last address failed.
 func (c *fileCopy) download(ctx context.Context, d *downloader, addresses []string) (why string, _ error) {
 	why = "it has no URL: give the domain of the app's files with --file-domain"
 	unchecked := c.name + ".part" // which no import reads
 	for _, from := range addresses {
-		_, err := d.get(ctx, from, unchecked, mostFile)
+		_, err := d.get(ctx, from, unchecked, maxFile)
 		if r := refusalOf(err); r != nil {
 			why = r.Error()
 			continue
@@ -105,8 +105,8 @@ func (c *fileCopy) download(ctx context.Context, d *downloader, addresses []stri
 	return why, nil
 }
 
-// choose keeps the better one of the copy and a download. If neither matches, a web page loses,
-// since that is how hosts report errors, and otherwise the download does.
+// choose keeps the better of the copy and a download. If neither matches the metadata, it rejects a web page, since
+// that is how hosts report errors. Otherwise it keeps the copy.
 func (c *fileCopy) choose(download string) error {
 	got, err := c.read(download)
 	if err != nil {
@@ -141,7 +141,7 @@ func (c *fileCopy) move(from, to string) error {
 	return os.Rename(c.folder.at(from), c.folder.at(to))
 }
 
-// accept applies [Options.AcceptFiles]. A damaged copy is accepted only by its id.
+// accept applies [Options.AcceptFiles]. A damaged copy must be named by its ID, and is not covered by "all".
 func (c *fileCopy) accept(ids []string) {
 	if !c.good() && (slices.Contains(ids, c.object.ID) || slices.Contains(ids, "all") && !c.damaged()) {
 		c.last = stored{Digest: c.digest, Accepted: true}

@@ -14,24 +14,24 @@ import (
 	"github.com/quorate/quorate/internal/fileurl"
 )
 
-// filesPart tells of each file of the app where its bytes are.
+// filesPart records where the content of each of the app's files is saved.
 const filesPart = "files"
 
-const mostFile = int64(16) << 30 // bytes: what has no end must not fill the disk
+const maxFile = int64(16) << 30 // bytes; an endless response must not fill the disk
 
-// stored is what became of a file.
+// stored is the outcome of downloading a file.
 type stored = filecheck.Record
 
 func readStored(line []byte) (s stored) {
-	_ = json.Unmarshal(line, &s) // this command has written it
+	_ = json.Unmarshal(line, &s) // this package wrote it
 	return s
 }
 
-// fileObject is what is read of a file's object.
+// fileObject holds the fields that are read from an object of _File.
 type fileObject struct {
 	ID      string `json:"objectId"`
 	Name    string `json:"name"`
-	Key     string `json:"key"` // of a hosted file: the path of its URL, not escaped
+	Key     string `json:"key"` // for a hosted file, the unescaped path of its URL
 	URL     string `json:"url"`
 	Type    string `json:"mime_type"`
 	Created string `json:"createdAt"`
@@ -43,26 +43,26 @@ type fileObject struct {
 
 func readFile(line []byte) *fileObject {
 	var o fileObject
-	_ = json.Unmarshal(line, &o) // without a URL it is refused
+	_ = json.Unmarshal(line, &o) // a file without a URL is refused later
 	return &o
 }
 
-// files has a download for each file.
-func files(_ context.Context, f *fetch) (questions, error) {
+// files returns one lookup for each file, which downloads it.
+func files(_ context.Context, f *fetch) (lookups, error) {
 	last := map[string]stored{}
 	err := f.folder.lines(filesPart+".jsonl", 0, func(_ int64, line []byte) error {
 		var s stored
-		if json.Unmarshal(line, &s) == nil && s.File != "" { // without a record a file is checked anew
+		if json.Unmarshal(line, &s) == nil && s.File != "" { // a file without a record is checked again
 			last[s.ID] = s
 		}
 		return nil
 	})
-	return f.folder.about(classesPrefix+fileClass, func(line []byte) []question {
+	return f.folder.about(classesPrefix+fileClass, func(line []byte) []lookup {
 		o := readFile(line)
-		return []question{{key: o.ID, group: filesPart, ask: func(ctx context.Context, _ *cursor) answer {
-			s, err := takeFile(ctx, f, o, last[o.ID])
+		return []lookup{{key: o.ID, group: filesPart, perform: func(ctx context.Context, _ *cursor) response {
+			s, err := fetchFile(ctx, f, o, last[o.ID])
 			if err != nil {
-				return answer{err: err}
+				return response{err: err}
 			}
 			item, err := json.Marshal(s)
 			if why := s.Error; why != "" {
@@ -71,14 +71,14 @@ func files(_ context.Context, f *fetch) (questions, error) {
 				}
 				err = &refusal{status: incomplete, text: why}
 			}
-			return answer{lines: []json.RawMessage{item}, err: err}
+			return response{lines: []json.RawMessage{item}, err: err}
 		}}}
 	}), err
 }
 
-// takeFile downloads a file, unless a good copy is there. An error is one of this machine, or the
-// end of the run; what else keeps a file away stands in the result.
-func takeFile(ctx context.Context, f *fetch, o *fileObject, last stored) (stored, error) {
+// fetchFile downloads a file, unless a good copy exists. It returns an error only for a local failure or a cancelled
+// run. Any other failure is described in the result.
+func fetchFile(ctx context.Context, f *fetch, o *fileObject, last stored) (stored, error) {
 	external := o.Meta.Source == "external"
 	if external && o.Key == "" {
 		return stored{ID: o.ID, URL: o.URL}, nil
@@ -91,7 +91,7 @@ func takeFile(ctx context.Context, f *fetch, o *fileObject, last stored) (stored
 		return local.record(), err
 	}
 	addresses := o.addresses(f.api.FileDomain)
-	if f.survey.cluster { // it has what was imported, while the URL may lead to where that was before
+	if f.survey.cluster { // the cluster has the imported content, but the URL may still point to the old host
 		query := "?" + fileurl.ExportParameter + "=" + fileurl.ExportToken(f.api.MasterKey, f.api.App, o.ID)
 		addresses = slices.Insert(addresses, 0, f.api.Server+"/files/"+url.PathEscape(f.api.App)+"/"+o.ID+query)
 	}
@@ -114,8 +114,8 @@ var (
 	goodEnding = regexp.MustCompile(`^\.[A-Za-z0-9]{1,10}$`)
 )
 
-// nameOf is where a file goes: its id, and the ending that says what it is. Its own name
-// is a text of users, and stands in the class.
+// nameOf returns the path of a file's copy, which consists of its ID and its extension. The file's own name is user
+// input, and is saved only in the class.
 func nameOf(o *fileObject) string {
 	name := "files/" + o.ID
 	if ending := path.Ext(o.Name); goodEnding.MatchString(ending) && ending != ".part" { // which marks an unfinished download
@@ -124,8 +124,8 @@ func nameOf(o *fileObject) string {
 	return name
 }
 
-// addresses are the URLs to try, the best first. A URL that ends in the unescaped key is
-// repaired: # and ? would cut it short, and % would change it.
+// addresses returns the URLs to try, best first. It repairs a URL that ends in the unescaped key, because # and ?
+// would cut it short, and % would change it.
 func (o *fileObject) addresses(fileDomain string) (all []string) {
 	add := func(address string) {
 		if address != "" && !slices.Contains(all, address) {
@@ -140,7 +140,7 @@ func (o *fileObject) addresses(fileDomain string) (all []string) {
 	return all
 }
 
-// keyURL is the URL of a hosted file; empty without a domain or a key.
+// keyURL returns the URL of a hosted file, or "" if the domain or the key is empty.
 func keyURL(domain, key string) string {
 	if domain == "" || key == "" {
 		return ""
@@ -152,10 +152,10 @@ func keyURL(domain, key string) string {
 	return strings.TrimRight(domain, "/") + "/" + strings.Join(segments, "/")
 }
 
-// domainOf returns what stands before the key in the URL of a hosted file; empty for other files.
+// domainOf returns the part of a hosted file's URL before the key, or "" for other files.
 func domainOf(file json.RawMessage) string {
 	o := readFile(file)
-	unescaped, _ := url.PathUnescape(o.URL) // else the server has not escaped it
+	unescaped, _ := url.PathUnescape(o.URL) // on an error, the server has not escaped it
 	for _, address := range []string{o.URL, unescaped} {
 		if domain, ok := strings.CutSuffix(address, "/"+o.Key); ok && o.Key != "" {
 			return domain
@@ -170,7 +170,7 @@ func withURL(file json.RawMessage, domain string) json.RawMessage {
 	if _, has := readRow(file).columns["url"]; has || address == "" {
 		return file
 	}
-	quoted, _ := json.Marshal(address) // a text
+	quoted, _ := json.Marshal(address) // encoding a string never fails
 	return slices.Concat(file[:len(file)-1], []byte(`,"url":`), quoted, []byte("}"))
 }
 

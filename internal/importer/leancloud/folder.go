@@ -30,23 +30,23 @@ const (
 	lockFile     = "lock"
 )
 
-// folder is the directory that everything goes into.
+// folder is the output directory of a fetch.
 type folder struct {
 	path string
 	step func(what string) error
 	sync func(*os.File) error
 	lock *os.File
 
-	usage func() Usage                     // is saved with every change of the manifest
+	usage func() Usage                     // the result is saved with every change of the manifest
 	say   func(format string, args ...any) // nil in a reader
 
 	log      *versions.Log
-	withheld *withheld.Set // a reader's is nil before an assessment
+	withheld *withheld.Set // in a reader, nil before an assessment
 	scratch  string        // the directory for temporary files
 	last     *checkpoint   // nil before catchUp
 	verified bool          // this process has compared last with the files
 
-	mu       sync.Mutex // parts grow side by side
+	mu       sync.Mutex // parts are written concurrently
 	manifest Manifest
 }
 
@@ -71,7 +71,7 @@ func readFolder(dir, scratch string) (d *folder, err error) {
 	return d, err
 }
 
-// openFolder makes the directory, or goes on in one of this app.
+// openFolder creates and locks the directory. An existing directory must be empty or belong to this app.
 func openFolder(o *Options) (*folder, error) {
 	d := newFolder(o.Dir)
 	d.step, d.sync, d.say = o.step, o.sync, o.Say
@@ -104,7 +104,7 @@ func openFolder(o *Options) (*folder, error) {
 
 func (d *folder) close() error { return d.lock.Close() }
 
-// at is the path of a file in the directory, whose name has slashes.
+// at returns the path of a file in the directory, given its slash-separated name.
 func (d *folder) at(name string) string { return filepath.Join(d.path, filepath.FromSlash(name)) }
 
 func (d *folder) has(name string) bool {
@@ -112,8 +112,7 @@ func (d *folder) has(name string) bool {
 	return err == nil
 }
 
-// load reads the manifest. The server may be another one than before: apps have several
-// addresses.
+// load reads the manifest. The server may differ from the last run's, because apps have several addresses.
 func (d *folder) load(o *Options) (err error) {
 	m := &d.manifest
 	if err := d.readManifest(); err != nil {
@@ -168,12 +167,12 @@ func (m *Manifest) initMaps() {
 	maps.DeleteFunc(m.Parts, func(_ string, p *Part) bool { return p == nil })
 }
 
-// continues tells that the directory has a run that can be continued.
+// continues reports whether the directory has a run that can be continued.
 func (d *folder) continues() bool {
 	return d.manifest.Run > 0 && !d.manifest.Ended && d.manifest.Revision >= revision
 }
 
-// nextRun starts a run that takes everything anew, except for messages, files and perhaps exports.
+// nextRun starts a run that fetches everything again, except for messages, files and, if keepExports is set, exports.
 func (d *folder) nextRun(now time.Time, keepExports bool) {
 	m := &d.manifest
 	m.Run++
@@ -181,7 +180,7 @@ func (d *folder) nextRun(now time.Time, keepExports bool) {
 	for name, p := range m.Parts {
 		switch {
 		case name == messagesPart || keepExports && isExport(name):
-			p.Run = m.Run // it goes on where it was
+			p.Run = m.Run // the part resumes where it was
 		case m.Revision == 0:
 			*p = Part{State: Partial, Run: p.Run, Note: "fetched by an earlier version, which took less"}
 		}
@@ -198,7 +197,7 @@ func (d *folder) begin() error {
 	return d.save()
 }
 
-// end ends a round, and perhaps the run.
+// end ends a round. If the parameter run is set, it also ends the run.
 func (d *folder) end(round Fetched, run bool) error {
 	if run {
 		if err := d.replace(sumsFile, d.sums); err != nil {
@@ -212,7 +211,7 @@ func (d *folder) end(round Fetched, run bool) error {
 	return d.save()
 }
 
-// part returns what is known of a part in this run.
+// part returns the state of a part in this run.
 func (d *folder) part(name string) Part {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -222,7 +221,7 @@ func (d *folder) part(name string) Part {
 	return Part{State: Partial}
 }
 
-// note changes what the manifest says of a part.
+// note updates a part in the manifest, and saves the manifest.
 func (d *folder) note(name string, p Part) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -231,7 +230,7 @@ func (d *folder) note(name string, p Part) error {
 	return d.save()
 }
 
-// export returns what is known of one kind of exports.
+// export returns the state of one kind of export.
 func (d *folder) export(name string) Export {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -249,8 +248,8 @@ func (d *folder) noteExport(name string, e Export, p Part) error {
 	return d.note(name, p)
 }
 
-// skip notes that a part was not wanted, and why if --skip does not name it. What is there
-// of it stays.
+// skip records that a part was skipped. The parameter why is the reason, if --skip does not name the part. The part's
+// existing data is kept.
 func (d *folder) skip(name, why string) error {
 	d.mu.Lock()
 	var p Part
@@ -275,8 +274,7 @@ func writeJSON(w io.Writer, value any) error {
 	return e.Encode(value)
 }
 
-// replace writes a file as a whole: whoever reads it, also after a crash, sees the old
-// one or the new one.
+// replace writes a file atomically. A reader sees either the old or the new file, even after a crash.
 func (d *folder) replace(name string, write func(io.Writer) error) error {
 	if err := d.stage(name, write); err != nil {
 		return err
@@ -310,7 +308,7 @@ func (d *folder) stage(name string, write func(io.Writer) error) error {
 // append writes to the end of a file, and syncs it.
 func (d *folder) append(file *os.File, name string, text []byte) error {
 	if err := d.step("append " + name); err != nil {
-		_, _ = file.Write(text[:len(text)/2]) // as a crash leaves it
+		_, _ = file.Write(text[:len(text)/2]) // simulate a torn write
 		return err
 	}
 	if _, err := file.Write(text); err != nil {
@@ -319,7 +317,7 @@ func (d *folder) append(file *os.File, name string, text []byte) error {
 	return d.sync(file)
 }
 
-// create opens a file for its owner alone, and makes it and its directory if need be.
+// create opens a file that only its owner can access. It creates the file and its directory if necessary.
 func create(path string, flags int) (*os.File, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return nil, fmt.Errorf("make a directory: %w", err)
@@ -353,7 +351,7 @@ func (d *folder) sums(w io.Writer) error {
 	return errors.Join(err, out.Flush())
 }
 
-// measure reads a whole file.
+// measure reads a whole file, and returns its size and digest.
 func (d *folder) measure(name string) (m measured, err error) {
 	f, err := os.Open(d.at(name))
 	if err != nil {
@@ -366,7 +364,7 @@ func (d *folder) measure(name string) (m measured, err error) {
 	return m, err
 }
 
-// measured is what a file has.
+// measured is the size and digest of a file.
 type measured struct {
 	lines, bytes int64
 	sum          string // SHA-256
@@ -378,8 +376,8 @@ func (m *measured) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// lines reads the lines of a file from an offset on. Without the file there are none.
-// What visit gets is good until it returns; next is where the line ends.
+// lines visits the lines of a file, starting at an offset. A missing file has no lines. Each line is valid until
+// visit returns, and next is the offset of the following line.
 func (d *folder) lines(name string, from int64, visit func(next int64, line []byte) error) error {
 	f, err := os.Open(d.at(name))
 	if errors.Is(err, fs.ErrNotExist) {

@@ -25,22 +25,22 @@ type FollowOptions struct {
 // Round is the result of one round of Follow. It is valid until FollowOptions.Round returns.
 type Round struct {
 	Manifest *Manifest
-	Err      error            // why it has fetched nothing, or has ended early
-	Requests int64            // that it has sent
-	Next     time.Time        // when the next one begins, by the local clock
+	Err      error            // why the round fetched nothing, or ended early
+	Requests int64            // the number of requests that the round sent
+	Next     time.Time        // when the next round begins, by the local clock
 	Now      func() time.Time // the server's clock, which the manifest's moments use
 }
 
 const (
-	usualInterval       = time.Minute
-	usualExportInterval = 3 * time.Hour
+	defaultInterval       = time.Minute
+	defaultExportInterval = 3 * time.Hour
 
-	sweepEvery   = time.Hour      // at most this often a new run begins, which reads everything again
+	sweepEvery   = time.Hour      // the minimum interval between runs, each of which reads everything again
 	rescanEvery  = 6 * time.Hour  // a class is scanned this often, even if its probe shows no change
 	recheckFiles = 24 * time.Hour // how often downloaded files are verified
 	probeSize    = 100            // most recently updated objects in the probe of a class
 	minShare     = 30             // requests for each kind of optional work in a round
-	newShare     = 200            // requests in a round for questions that were never asked
+	newShare     = 200            // requests in a round for lookups that were never made
 )
 
 // Follow fetches in rounds until ctx ends, and spreads the daily budget over the day. It keeps the
@@ -49,7 +49,7 @@ func Follow(ctx context.Context, o Options, follow FollowOptions) (err error) {
 	if follow.Round == nil || follow.Interval < 0 || follow.ExportInterval < 0 {
 		return errors.New("leancloud: Follow needs Round, and no negative interval")
 	}
-	follow.Interval, follow.ExportInterval = cmp.Or(follow.Interval, usualInterval), cmp.Or(follow.ExportInterval, usualExportInterval)
+	follow.Interval, follow.ExportInterval = cmp.Or(follow.Interval, defaultInterval), cmp.Or(follow.ExportInterval, defaultExportInterval)
 	o.Wait = true
 	f, err := newFetch(o)
 	if err != nil {
@@ -93,8 +93,9 @@ func (f *fetch) followRound(ctx context.Context) *Round {
 	return r
 }
 
-// reopenChangedClasses compares the probes with those before the last scans. Any write changes the
-// count or the most recently updated objects. An unchanged class keeps its snapshot, and gets a new moment.
+// reopenChangedClasses compares the probes with those from before the last scans, and reopens the classes that
+// differ. Any write changes the count or the most recently updated objects. An unchanged class keeps its snapshot,
+// and gets a new moment.
 func (f *fetch) reopenChangedClasses() {
 	m := &f.folder.manifest
 	for class, s := range f.survey.samples {
@@ -109,9 +110,9 @@ func (f *fetch) reopenChangedClasses() {
 	}
 }
 
-// followLists gives a share of requests to each kind of work, so that none starves another: cheap
-// lists and new owners, changed owners, edits of messages, and the oldest answers. A share is at
-// least half of what the classes and new messages have cost.
+// followLists gives a share of the requests to each kind of work, so that none starves another. The kinds are cheap
+// lists and new owners, changed owners, message edits, and the oldest responses. A share is at least half of what the
+// classes and new messages have cost.
 func (f *fetch) followLists(ctx context.Context) error {
 	q, m, now := f.api.quota, &f.folder.manifest, f.api.now()
 	perRound := int64(float64(q.remaining()) * min(float64(f.following.Interval)/float64(nextDay(now).Sub(now)), 1))

@@ -11,15 +11,15 @@ import (
 	"github.com/quorate/quorate/internal/importer/leancloud/versions"
 )
 
-// TimeLayout prints Fetched.Time exactly enough for AsOf to select that fetch.
+// TimeLayout formats Fetched.Time precisely enough for AsOf to select that fetch.
 const TimeLayout = "2006-01-02T15:04:05.000Z07:00"
 
-// point is a fetch to which AsOf can go back.
+// point is a fetch that AsOf can restore.
 type point struct {
 	Fetched
 
-	entry   int // that marks it in the log; -1: it is the directory's present state
-	damaged int // the number of a damaged line of the journal, which may have been the next point
+	entry   int // the log entry that marks it; -1 for the directory's current state
+	damaged int // the number of a damaged journal line, which may have been the next point
 }
 
 func (d *folder) points() (all []point) {
@@ -53,15 +53,15 @@ func History(dir string) (all []Fetched, _ *Loss, _ error) {
 	}
 	if l := d.manifest.Loss; l != nil && !l.Before.Before(all[0].Time) {
 		l.LastGood = l.Before
-		if last, err := d.lastCheckpoint(); err == nil && last.Manifest.Loss != nil { // a damaged one must not hide the list
+		if last, err := d.lastCheckpoint(); err == nil && last.Manifest.Loss != nil { // a damaged checkpoint must not hide the list
 			l.LastGood = d.timelineOf(last).good
 		}
 	}
 	return all, d.manifest.Loss, err
 }
 
-// choose returns the index of the fetch that a time selects, or -1. A time without a fraction stands
-// for its whole second. A continued run states a moment from before it began, so moments go first.
+// choose returns the index of the fetch that a time selects, or -1. A time without a fraction stands for its whole
+// second. Moments are matched before start times, because a continued run reports a moment from before it began.
 func choose(points []point, t time.Time) int {
 	precision := time.Second
 	if t.Nanosecond() != 0 {
@@ -80,15 +80,15 @@ func choose(points []point, t time.Time) int {
 	return i
 }
 
-// AsOf builds, in the empty directory into, what dir was after the last fetch that began at or before
-// t, or that stated t as its moment. It returns when that fetch began. It only reads dir, and works
-// beside a running fetch. The result has links into dir, so do not write to its files.
+// AsOf rebuilds an earlier state of dir in the empty directory into. It selects the last fetch that began at or
+// before t, or the fetch that reported t as its moment, and returns when that fetch began. It only reads dir, and
+// works while a fetch is running. The result has links into dir, so do not write to its files.
 func AsOf(dir string, t time.Time, into string) (fetched time.Time, err error) {
 	return viewAsOf(dir, t, into, false)
 }
 
-// AsOfWithoutLoss is AsOf, except that the result does not prove the deletions of an unconfirmed loss
-// that had begun by then. An import can so apply the ordinary deletions, which would wait with those.
+// AsOfWithoutLoss is like AsOf, but the result does not prove the deletions of an unconfirmed loss that had begun by
+// then. An import can therefore apply the ordinary deletions, which would otherwise be withheld along with the loss.
 func AsOfWithoutLoss(dir string, t time.Time, into string) (fetched time.Time, err error) {
 	return viewAsOf(dir, t, into, true)
 }

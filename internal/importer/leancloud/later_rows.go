@@ -12,15 +12,15 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
-// LaterFile names the file, in a result of AsOf, with the lines of a class or list that still exist in the
-// latest fetch, or that an unconfirmed loss has taken since. The earlier fetch must not delete those, and may
-// create them. The file is valid if [Snapshot.Later] is set.
+// LaterFile returns the name of a file in a result of AsOf. The file has the lines of a class or list that still
+// exist in the latest fetch, or that an unconfirmed loss has removed since. The earlier fetch must not delete those
+// lines, and may create them. The file is valid if [Snapshot.Later] is set.
 func LaterFile(name string) string {
 	return earlierDir + "later/" + strings.TrimSuffix(name, ".jsonl")
 }
 
-// addLaterRows writes each LaterFile, without the lines that a loss had deleted by a time. It tolerates
-// damage: the earlier fetch may be all that is left to import.
+// addLaterRows writes each LaterFile, omitting the lines that a loss had deleted by the time until. It tolerates a
+// damaged history, because the earlier fetch may be all that is left to import.
 func (v *view) addLaterRows(until time.Time) error {
 	last, err := v.source.lastCheckpoint()
 	if err != nil {
@@ -57,8 +57,8 @@ func (v *view) addLaterRows(until time.Time) error {
 	return nil
 }
 
-// leaveToGuard reports whether a loss had deleted a line by a time. It then adds the part to the view's
-// loss, so that an import asks before it deletes the line, however few such lines the cluster has.
+// leaveToGuard reports whether a loss had deleted a line by the time until. If so, it adds the part to the view's
+// loss. An import then needs confirmation to delete the line, however few such lines the cluster has.
 func (v *view) leaveToGuard(part string, row lostRow, until time.Time) bool {
 	l := v.manifest.Loss
 	if l == nil || row.kind != loss.Deleted || row.at > until.UnixMilli() {

@@ -14,49 +14,49 @@ import (
 	"github.com/quorate/quorate/internal/plural"
 )
 
-// freshness selects the questions of a list that are asked. Those without an answer always are.
+// freshness selects which lookups of a list are made. A lookup without a response is always made.
 type freshness struct {
-	required time.Time // older answers do not count
-	wanted   time.Time // older answers are renewed as far as the budget goes
-	changed  bool      // so are those whose owner has changed, and old refusals
+	required time.Time // older responses do not count
+	wanted   time.Time // older responses are renewed as far as the budget allows
+	changed  bool      // also renew old refusals, and responses whose owner has changed
 
-	// affordable, if set, decides whether all answers from before this fetch are renewed.
+	// affordable, if set, decides whether all responses from before this fetch are renewed.
 	affordable func(cost int64) bool
 }
 
-// listAge summarises the answers of a list.
+// listAge summarises the responses of a list.
 type listAge struct {
 	oldest  time.Time
-	cost    int64 // of those from before this fetch
+	cost    int64 // the requests needed for the responses from before this fetch
 	changed bool  // see freshness
 }
 
-// selects reports whether any answer would be renewed.
+// selects reports whether any response would be renewed.
 func (f freshness) selects(age listAge) bool {
 	return age.oldest.Before(f.wanted) || f.changed && age.changed || f.affordable != nil && age.cost > 0 && f.affordable(age.cost)
 }
 
-// listPlace is what a list remembers beside its answer log.
-type listPlace struct {
-	Failing string `json:"failing,omitempty"` // key of the question at which the server has failed
+// listPosition is the state that a list keeps outside its response log.
+type listPosition struct {
+	Failing string `json:"failing,omitempty"` // the key of the lookup at which the server failed
 }
 
 const (
-	batch        = 64 // questions between two writes
-	firstBatch   = 4  // until one of their group is answered
-	mostRefused  = 20 // without any answer: then the others will be refused, too
+	batch        = 64 // lookups between two writes
+	firstBatch   = 4  // the batch size until one lookup of the group succeeds
+	maxRefused   = 20 // refusals without any success, after which the rest of the group counts as refused
 	retryRefused = time.Hour
 )
 
-// tally is what became of the questions of a group.
+// tally counts the outcomes of a group's lookups.
 type tally struct {
 	good     int64
-	gone     int64  // the object was deleted meanwhile
+	gone     int64  // the object was deleted in the meantime
 	refused  int64  // including unserved
 	unserved int64  // the server has no such endpoint
-	unasked  int64  // without an answer
-	why      string // of the first refusal
-	dropped  bool   // the other questions are not asked
+	unsent   int64  // lookups without a response
+	why      string // the text of the first refusal
+	dropped  bool   // the remaining lookups are skipped
 }
 
 func (t *tally) count(r *loggedRefusal) {
@@ -73,10 +73,10 @@ func (t *tally) count(r *loggedRefusal) {
 	}
 	t.refused++
 	t.why = cmp.Or(t.why, r.Text)
-	t.dropped = t.good == 0 && !r.Local && (t.refused >= mostRefused || t.unserved >= firstBatch)
+	t.dropped = t.good == 0 && !r.Local && (t.refused >= maxRefused || t.unserved >= firstBatch)
 }
 
-// tallies are by group.
+// tallies has a tally for each group.
 type tallies map[string]*tally
 
 func (t tallies) of(group string) *tally {
@@ -86,47 +86,47 @@ func (t tallies) of(group string) *tally {
 	return t[group]
 }
 
-// open reports whether questions remain to be asked.
+// open reports whether any lookups remain to be made.
 func (t tallies) open() bool {
 	for _, group := range t {
-		if group.unasked > 0 && !group.dropped {
+		if group.unsent > 0 && !group.dropped {
 			return true
 		}
 	}
 	return false
 }
 
-// listRun asks the questions of a list that are due, and writes the list.
+// listRun makes the lookups of a list that are due, and writes the list.
 type listRun struct {
 	freshness
 
-	f      *fetch
-	w      *writer
-	log    *answerLog
-	place  listPlace
-	groups tallies
+	f        *fetch
+	w        *writer
+	log      *responseLog
+	position listPosition
+	groups   tallies
 }
 
-// valid returns the answer to a question if it counts, or nil.
-func (r *listRun) valid(q question) *logged {
-	if a := r.log.get(q.key); a != nil && !a.asked.Before(r.required) {
+// valid returns the response to a lookup, or nil if there is none that is recent enough.
+func (r *listRun) valid(q lookup) *logged {
+	if a := r.log.get(q.key); a != nil && !a.requested.Before(r.required) {
 		return a
 	}
 	return nil
 }
 
-func (r *listRun) due(q question) bool {
+func (r *listRun) due(q lookup) bool {
 	a := r.valid(q)
-	return a == nil || a.asked.Before(r.wanted) || r.changed && r.suspect(q, a)
+	return a == nil || a.requested.Before(r.wanted) || r.changed && r.suspect(q, a)
 }
 
-func (r *listRun) suspect(q question, a *logged) bool {
-	return a.version != q.version || a.refusal != nil && r.f.since.Sub(a.asked) > retryRefused
+func (r *listRun) suspect(q lookup, a *logged) bool {
+	return a.version != q.version || a.refusal != nil && r.f.since.Sub(a.requested) > retryRefused
 }
 
-// renewIfAffordable widens the selection to the whole list. In Follow the list stays complete if
-// that is interrupted.
-func (r *listRun) renewIfAffordable(all questions) error {
+// renewIfAffordable selects the whole list for renewal, if the budget allows. In Follow, the list stays complete if
+// the renewal is interrupted.
+func (r *listRun) renewIfAffordable(all lookups) error {
 	if r.affordable == nil {
 		return nil
 	}
@@ -141,13 +141,13 @@ func (r *listRun) renewIfAffordable(all questions) error {
 	return nil
 }
 
-func (r *listRun) run(ctx context.Context, all questions) error {
+func (r *listRun) run(ctx context.Context, all lookups) error {
 	if err := r.renewIfAffordable(all); err != nil {
 		return err
 	}
-	maps.DeleteFunc(r.log.unfinished, func(_ string, a *logged) bool { return a.asked.Before(r.required) })
-	stopped := r.askDue(ctx, all)
-	r.f.failing[r.w.name] = r.place.Failing
+	maps.DeleteFunc(r.log.unfinished, func(_ string, a *logged) bool { return a.requested.Before(r.required) })
+	stopped := r.performDue(ctx, all)
+	r.f.failing[r.w.name] = r.position.Failing
 	if stopped != nil && (refusalOf(stopped) == nil || ctx.Err() != nil) {
 		return stopped
 	}
@@ -172,9 +172,9 @@ func (r *listRun) run(ctx context.Context, all questions) error {
 	return r.result(groups)
 }
 
-func (r *listRun) askDue(ctx context.Context, all questions) error {
+func (r *listRun) performDue(ctx context.Context, all lookups) error {
 	var n, total int64
-	err := all(func(q question) error {
+	err := all(func(q lookup) error {
 		if r.due(q) {
 			total++
 		} else {
@@ -185,17 +185,17 @@ func (r *listRun) askDue(ctx context.Context, all questions) error {
 	if err != nil || total == 0 {
 		return err
 	}
-	var wait []question
-	err = all(func(q question) error {
+	var wait []lookup
+	err = all(func(q lookup) error {
 		t := r.groups.of(q.group)
-		if !r.due(q) || t.dropped || slices.ContainsFunc(wait, func(other question) bool { return other.key == q.key }) {
+		if !r.due(q) || t.dropped || slices.ContainsFunc(wait, func(other lookup) bool { return other.key == q.key }) {
 			return nil
 		}
 		n++
 		if wait = append(wait, q); len(wait) < firstBatch || len(wait) < batch && t.good > 0 {
 			return nil
 		}
-		err := r.ask(ctx, wait)
+		err := r.perform(ctx, wait)
 		r.f.meter.at(r.w.name, n, float64(n)/float64(total))
 		wait = nil
 		return err
@@ -203,18 +203,18 @@ func (r *listRun) askDue(ctx context.Context, all questions) error {
 	if err != nil {
 		return err
 	}
-	return r.ask(ctx, wait)
+	return r.perform(ctx, wait)
 }
 
-// ask asks some questions side by side, and logs the answers. A long answer continues at its
-// page, so a list makes progress with any quota.
-func (r *listRun) ask(ctx context.Context, some []question) error {
+// perform makes some lookups concurrently, and logs the responses. A long response resumes at its last page, so a
+// list makes progress with any quota.
+func (r *listRun) perform(ctx context.Context, some []lookup) error {
 	if len(some) == 0 {
 		return nil
 	}
-	answers := make([]*answer, len(some))
+	responses := make([]*response, len(some))
 	var stop atomic.Bool
-	err := r.f.together(ctx, len(some), func(ctx context.Context, i int) error {
+	err := r.f.forEach(ctx, len(some), func(ctx context.Context, i int) error {
 		if stop.Load() {
 			return nil
 		}
@@ -222,12 +222,12 @@ func (r *listRun) ask(ctx context.Context, some []question) error {
 		if begun := r.log.unfinished[some[i].key]; begun != nil {
 			from = begun.next
 		}
-		if answers[i] = new(some[i].ask(ctx, from)); r.interrupts(some[i], answers[i].err) {
+		if responses[i] = new(some[i].perform(ctx, from)); r.interrupts(some[i], responses[i].err) {
 			stop.Store(true)
 		}
 		return nil
 	})
-	for i, a := range answers {
+	for i, a := range responses {
 		if a != nil && ctx.Err() == nil && (err == nil || a.err == nil) {
 			err = cmp.Or(err, r.finish(ctx, some[i], *a))
 		}
@@ -241,32 +241,32 @@ func (r *listRun) ask(ctx context.Context, some []question) error {
 	return r.f.exports.check(ctx)
 }
 
-// save makes the answers durable, and the count of requests.
+// save makes the responses and the count of requests durable.
 func (r *listRun) save() error {
 	if err := r.log.flush(); err != nil {
 		return err
 	}
-	return r.w.add(nil, r.place)
+	return r.w.add(nil, r.position)
 }
 
-// interrupts tells that an error ends the list for now. A question at which the server fails in
-// two runs counts as refused, or the questions after it would never be asked.
-func (r *listRun) interrupts(q question, err error) bool {
+// interrupts reports whether an error ends the list for now. A lookup at which the server fails in two runs counts as
+// refused. Otherwise the lookups after it would never be made.
+func (r *listRun) interrupts(q lookup, err error) bool {
 	why := refusalOf(err)
 	if why == nil {
 		return err != nil
 	}
-	return why.again() && (!why.serverFault() || q.key != r.place.Failing)
+	return why.again() && (!why.serverFault() || q.key != r.position.Failing)
 }
 
-// finish logs an answer, and asks for its rest. If its pages may have shifted and the list has an
-// earlier version, from which entries would seem deleted, it is read a second time.
-func (r *listRun) finish(ctx context.Context, q question, a answer) error {
-	for repeated := false; ; a = q.ask(ctx, a.next) {
+// finish logs a response, and fetches its remaining pages. It reads the response a second time if its pages may have
+// shifted and the list has an earlier version, because skipped entries would seem deleted.
+func (r *listRun) finish(ctx context.Context, q lookup, a response) error {
+	for repeated := false; ; a = q.perform(ctx, a.next) {
 		rec := r.record(q, a)
 		if r.interrupts(q, a.err) {
 			if why := refusalOf(a.err); why != nil && why.serverFault() {
-				r.place.Failing = q.key
+				r.position.Failing = q.key
 			}
 			if len(a.lines) > 0 && a.next != nil {
 				r.log.add(rec)
@@ -286,9 +286,9 @@ func (r *listRun) finish(ctx context.Context, q question, a answer) error {
 	}
 }
 
-// record converts an answer. Paging by offset skips an entry when an earlier one is deleted between
-// two pages. The next read lacks the deleted one, so two equal reads have skipped nothing.
-func (r *listRun) record(q question, a answer) *record {
+// record converts a response to a log record. Paging by offset skips an entry when an earlier one is deleted between
+// two pages. The next read lacks the deleted entry, so two equal reads prove that nothing was skipped.
+func (r *listRun) record(q lookup, a response) *record {
 	rec := &record{Key: q.key, Version: q.version, Asked: r.f.moment, Lines: a.lines, Next: a.next, Requests: a.requests}
 	var sum uint64
 	if begun := r.log.unfinished[q.key]; begun != nil {
@@ -303,23 +303,23 @@ func (r *listRun) record(q question, a answer) *record {
 	return rec
 }
 
-// review tallies the answers, and notes their cost in the part.
-func (r *listRun) review(all questions) (tallies, listAge, error) {
+// review tallies the responses, and records their cost in the part.
+func (r *listRun) review(all lookups) (tallies, listAge, error) {
 	groups, age := tallies{}, listAge{oldest: r.f.moment}
 	r.w.Requests = 0
-	err := all(func(q question) error {
+	err := all(func(q lookup) error {
 		a := r.valid(q)
 		if a == nil {
-			groups.of(q.group).unasked++
-			if begun := r.log.unfinished[q.key]; begun != nil && !begun.asked.Before(r.required) {
+			groups.of(q.group).unsent++
+			if begun := r.log.unfinished[q.key]; begun != nil && !begun.requested.Before(r.required) {
 				r.w.Requests, age.cost = r.w.Requests+begun.requests, age.cost+begun.requests
 			}
 			return nil
 		}
 		groups.of(q.group).count(a.refusal)
 		r.w.Requests += a.requests
-		age.oldest, age.changed = earliest(age.oldest, a.asked), age.changed || r.suspect(q, a)
-		if a.asked.Before(r.f.since) {
+		age.oldest, age.changed = earliest(age.oldest, a.requested), age.changed || r.suspect(q, a)
+		if a.requested.Before(r.f.since) {
 			age.cost += a.requests
 		}
 		return nil
@@ -327,11 +327,11 @@ func (r *listRun) review(all questions) (tallies, listAge, error) {
 	return groups, age, err
 }
 
-// render writes the lines of all answers, in the order of the questions.
-func (r *listRun) render(all questions) error {
+// render writes the lines of all responses, in the order of the lookups.
+func (r *listRun) render(all lookups) error {
 	var lines []json.RawMessage
 	unanswered := newNames[bool]()
-	err := all(func(q question) error {
+	err := all(func(q lookup) error {
 		a := r.valid(q)
 		if a == nil {
 			return nil
@@ -343,11 +343,11 @@ func (r *listRun) render(all questions) error {
 			r.w.unsure = r.w.unsure || a.unsure
 		}
 		return r.log.read(a, func(some []json.RawMessage) (err error) {
-			if !isChat(r.w.name) { // here, because a ban changes no role or relation, and so renews no answer
+			if !isChat(r.w.name) { // filtered now, because a ban changes no role or relation, and so renews no response
 				some = slices.DeleteFunc(some, func(line json.RawMessage) bool { return r.f.folder.withholds(r.w.name, line) })
 			}
 			if lines = append(lines, some...); len(lines) >= 10*pageSize {
-				lines, err = nil, r.w.add(lines, r.place)
+				lines, err = nil, r.w.add(lines, r.position)
 			}
 			return err
 		})
@@ -355,10 +355,10 @@ func (r *listRun) render(all questions) error {
 	if err != nil || len(lines) == 0 {
 		return err
 	}
-	return r.w.add(lines, r.place)
+	return r.w.add(lines, r.position)
 }
 
-// result is nil if every question was answered.
+// result returns nil if every lookup succeeded.
 func (r *listRun) result(groups tallies) error {
 	var unserved error
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
@@ -371,7 +371,7 @@ func (r *listRun) result(groups tallies) error {
 		case t.dropped:
 			return &refusal{status: incomplete, text: fmt.Sprintf("all of %s are missing because %s", group, t.why)}
 		default:
-			return &refusal{status: incomplete, text: fmt.Sprintf("%s because %s", plural.Of(t.refused+t.unasked, "is missing,", "are missing, the first"), t.why)}
+			return &refusal{status: incomplete, text: fmt.Sprintf("%s because %s", plural.Of(t.refused+t.unsent, "is missing,", "are missing, the first"), t.why)}
 		}
 	}
 	return unserved

@@ -9,37 +9,37 @@ import (
 	"strings"
 )
 
-// list is a part that is filled by asking questions about the objects of other parts.
+// list is a part that is filled by making lookups for the objects of other parts.
 type list struct {
 	name   string
-	source string // the part with the objects; empty: the classes that have relations
-	plan   func(context.Context, *fetch) (questions, error)
+	source string // the part with the objects; empty for the classes that have relations
+	plan   func(context.Context, *fetch) (lookups, error)
 }
 
-// questions visits the questions of a list. Each call visits the same ones in the same order.
-type questions func(visit func(question) error) error
+// lookups iterates over the lookups of a list. Each call visits the same ones in the same order.
+type lookups func(visit func(lookup) error) error
 
-// question asks for something that belongs to one object.
-type question struct {
-	key   string // unique in its list
-	group string // questions that a server serves or refuses alike
-	ask   func(ctx context.Context, from *cursor) answer
+// lookup fetches data that belongs to one object, such as the bans of a conversation.
+type lookup struct {
+	key     string // unique in its list
+	group   string // a server either serves or refuses all lookups of a group
+	perform func(ctx context.Context, from *cursor) response
 
-	version uint64 // of its owner: when that changes, the answer has probably changed too
+	version uint64 // the version of its owner; if that changes, the response has probably changed too
 }
 
-// answer is the answer to a question, or a part of it.
-type answer struct {
+// response is all or part of the result of a lookup.
+type response struct {
 	lines    []json.RawMessage
-	next     *cursor // where the rest begins, also after an error; nil: at the start, or there is no rest
+	next     *cursor // where the rest begins, even after an error; nil at the start and at the end
 	requests int64
-	shifting bool // it has several pages, which may be counted by offset
+	shifting bool // it has several pages, which may be addressed by offset
 	err      error
 }
 
-// about returns the questions about each line of a part.
-func (d *folder) about(part string, of func(line []byte) []question) questions {
-	return func(visit func(question) error) error {
+// about returns the lookups for all lines of a part.
+func (d *folder) about(part string, of func(line []byte) []lookup) lookups {
+	return func(visit func(lookup) error) error {
 		return d.lines(part+".jsonl", 0, func(_ int64, line []byte) error {
 			for _, q := range of(line) {
 				if err := visit(q); err != nil {
@@ -51,7 +51,7 @@ func (d *folder) about(part string, of func(line []byte) []question) questions {
 	}
 }
 
-// owner says whose an item is, in the lines of a list.
+// owner identifies what an item belongs to, in the lines of a list.
 type owner struct {
 	Class        string `json:"class,omitempty"`
 	Object       string `json:"objectId,omitempty"`
@@ -63,7 +63,7 @@ type owner struct {
 }
 
 func readOwner(line []byte) (o owner) {
-	_ = json.Unmarshal(line, &o) // this command has written it
+	_ = json.Unmarshal(line, &o) // this package wrote it
 	return o
 }
 
@@ -71,12 +71,12 @@ func (o owner) key() string {
 	return strings.Join([]string{o.Class, o.Object, o.Key, o.Conversation, o.Client, o.Role, o.Relation}, "/")
 }
 
-// line is an item of a list, as the server gave it, and whose it is.
+// line returns a line of a list. It holds the owner, and the item as the server returned it.
 func (o owner) line(item json.RawMessage) json.RawMessage {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(struct { // texts and valid JSON
+	_ = e.Encode(struct { // cannot fail, because it has only strings and valid JSON
 		owner
 		Item json.RawMessage `json:"item"`
 	}{o, item})
@@ -89,9 +89,9 @@ func (l list) fetch(ctx context.Context, f *fetch, fresh freshness) error {
 		return f.folder.skip(l.name, "it is about "+l.source+", which is skipped")
 	}
 	return f.fill(ctx, l.name, false, func(ctx context.Context, w *writer) error {
-		r := &listRun{freshness: fresh, f: f, w: w, groups: tallies{}, place: listPlace{f.failing[l.name]}}
+		r := &listRun{freshness: fresh, f: f, w: w, groups: tallies{}, position: listPosition{f.failing[l.name]}}
 		delete(f.ages, l.name)
-		if err := errors.Join(w.where(&r.place), w.restart()); err != nil {
+		if err := errors.Join(w.where(&r.position), w.restart()); err != nil {
 			return err
 		}
 		lacking, err := l.checkSources(f, w)
@@ -102,7 +102,7 @@ func (l list) fetch(ctx context.Context, f *fetch, fresh freshness) error {
 		if err != nil {
 			return err
 		}
-		if r.log, err = f.folder.openAnswers(l.name); err != nil {
+		if r.log, err = f.folder.openResponses(l.name); err != nil {
 			return err
 		}
 		defer func() { _ = r.log.file.Close() }() // each write was synced
@@ -117,8 +117,8 @@ func (l list) fetch(ctx context.Context, f *fetch, fresh freshness) error {
 	})
 }
 
-// checkOwners refuses a list that has shrunk because the server has emptied a class since it was read.
-// The classes show that loss only in the next fetch, so the list's would pass for ordinary removals.
+// checkOwners refuses a list that has shrunk because the server has emptied a class since the class was read. The
+// classes show that loss only in the next fetch, so the list's loss would look like ordinary removals.
 func (l list) checkOwners(ctx context.Context, f *fetch) error {
 	parts := []string{l.source}
 	switch l.name {
@@ -141,7 +141,7 @@ func (l list) checkOwners(ctx context.Context, f *fetch) error {
 	return context.Cause(ctx)
 }
 
-// checkSources refuses a list that cannot begin, and names a source that lacks objects.
+// checkSources refuses a list that cannot begin. It returns the name of a source that lacks objects, if there is one.
 func (l list) checkSources(f *fetch, w *writer) (lacking string, err error) {
 	sources := []string{l.source}
 	if l.source == "" {
@@ -162,14 +162,14 @@ func (l list) checkSources(f *fetch, w *writer) (lacking string, err error) {
 	return lacking, nil
 }
 
-// inherit limits what a list claims to what its sources prove. It is no newer than they are, and
-// proves no deletion if an owner may not have been asked.
+// inherit limits what a list claims to what its sources prove. The list is no newer than its sources. It proves no
+// deletion if an owner may have been missed.
 func (l list) inherit(f *fetch, w *writer) {
 	sources := []string{l.source}
 	switch l.name {
 	case relationsPart:
 		sources = relationInputs(f)
-	case threadsPart: // former subscribers are not asked, and messages expire
+	case threadsPart: // former subscribers are not looked up, and messages expire
 		w.unsure = true
 	case rolesPart:
 		w.unsure = f.folder.part(classesPrefix + memberInfos).whole()

@@ -2,17 +2,18 @@ package leancloud
 
 import "time"
 
-// timeline places an unconfirmed loss among the fetches. A class may have been dropped a week before the
-// app was emptied, and the days in between were ordinary for the other classes.
+// timeline locates an unconfirmed loss among the fetches. For example, a class may have been dropped a week before
+// the app was emptied, and the days in between were ordinary for the other classes.
 type timeline struct {
-	good time.Time // the fetch before the latest series in which the loss spread, up to the emptying
+	good time.Time // the last fetch before the latest series of fetches in which the loss spread, up to the emptying
 
-	// onsets are the fetches, in ms since 1970, at which the loss of a class or of the messages began.
-	// The deletions in other classes then count as part of it, as they do in an import.
+	// onsets holds the times of the fetches at which the loss of a class or of the messages began, in Unix
+	// milliseconds. Deletions in other classes during those fetches count as part of the loss, as they do in an
+	// import.
 	onsets map[int64]bool
 }
 
-// timelineOf takes a checkpoint that has a loss.
+// timelineOf returns the timeline of a checkpoint, which must have a loss.
 func (d *folder) timelineOf(c *checkpoint) timeline {
 	l := c.Manifest.Loss
 	t, spreadsAfter := timeline{good: l.Before, onsets: map[int64]bool{}}, map[int64]bool{}
@@ -41,6 +42,6 @@ func (d *folder) timelineOf(c *checkpoint) timeline {
 	return t
 }
 
-// takes reports whether a line that a part has lost at a time, in ms since 1970, is part of the loss
-// although the part's own loss may be ordinary.
+// takes reports whether a line that a part lost at a time, in Unix milliseconds, belongs to the loss. That can be so
+// even if the part's own loss is ordinary.
 func (t timeline) takes(part string, at int64) bool { return t.onsets[at] && isClass(part) }

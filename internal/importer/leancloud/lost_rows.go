@@ -18,9 +18,9 @@ import (
 	"github.com/quorate/quorate/internal/loss"
 )
 
-// lostFile has the last undamaged version of each line that a part has lost since the last
-// confirmation, in gzip. The log has them too, but a round cannot read all of that. The number is
-// the version of the format.
+// lostFile returns the name of a gzip file with the last undamaged version of each line that a part has lost since
+// the last confirmation. The log has these lines too, but is too large to read in every round. The number in the name
+// is the version of the format.
 func lostFile(part string) string {
 	return versions.Dir + "lost-1/" + strings.ReplaceAll(part, "/", "-")
 }
@@ -60,9 +60,9 @@ func (d *folder) firstVersions(part string, replacements []versions.Entry, at in
 	return err
 }
 
-// sieve rewrites the lost rows of a part. It compares them, and the lines that were replaced since
-// the last checkpoint, with the part's file. Doing that twice gives the same rows.
-type sieve struct {
+// lossFilter rewrites the lost rows of a part. It compares them, and the lines that were replaced since the last
+// checkpoint, with the part's file. It is idempotent.
+type lossFilter struct {
 	Changes
 
 	from    *folder
@@ -72,10 +72,10 @@ type sieve struct {
 	tallied int64 // loss up to this time was judged ordinary
 	expired *names[bool]
 
-	withheld int64 // of the dropped lines: the cluster still has them, so they are not lost
+	withheld int64 // dropped lines that the cluster still has, and that are therefore not lost
 }
 
-func (s *sieve) run(into *folder, replacements []versions.Entry) error {
+func (s *lossFilter) run(into *folder, replacements []versions.Entry) error {
 	lost, replaced := newRowStore(into.scratch), newRowStore(into.scratch)
 	err := s.from.tolerate(s.from.lostRows(s.part, func(r lostRow) error {
 		if r.at <= s.next.Confirmed.UnixMilli() && (r.kind != expired || s.part == installationsPart) {
@@ -102,8 +102,8 @@ func (s *sieve) run(into *folder, replacements []versions.Entry) error {
 	return errors.Join(err, lost.close(), replaced.close())
 }
 
-// sift takes up to three versions of a line, oldest first, and writes the one that is lost.
-func (s *sieve) sift(out io.Writer, lost, replaced lostRow, now []byte) {
+// sift compares up to three versions of a line, oldest first, and writes the one that is lost.
+func (s *lossFilter) sift(out io.Writer, lost, replaced lostRow, now []byte) {
 	if replaced.line != nil && now == nil {
 		s.Dropped++
 	} else if replaced.line != nil && !bytes.Equal(replaced.line, now) {
@@ -132,7 +132,7 @@ func (s *sieve) sift(out io.Writer, lost, replaced lostRow, now []byte) {
 }
 
 // undamaged chooses between a version that was lost earlier and the one that has followed it.
-func (s *sieve) undamaged(lost, replaced lostRow, now []byte) lostRow {
+func (s *lossFilter) undamaged(lost, replaced lostRow, now []byte) lostRow {
 	switch {
 	case lost.line == nil:
 		return replaced
@@ -149,7 +149,7 @@ func (s *sieve) undamaged(lost, replaced lostRow, now []byte) lostRow {
 	return lost
 }
 
-func (s *sieve) compare(before, after []byte) loss.Kind {
+func (s *lossFilter) compare(before, after []byte) loss.Kind {
 	switch {
 	case after == nil:
 		return loss.Deleted
@@ -166,11 +166,12 @@ func (s *sieve) compare(before, after []byte) loss.Kind {
 			return loss.Erased
 		}
 	}
-	return loss.Edited // a member stays one, whatever becomes of its object
+	return loss.Edited // a member is still a member, whatever happens to its object
 }
 
-// compareObjects leaves out what a setting in LeanCloud's console changes in every object at once.
-func (s *sieve) compareObjects(before row, after []byte) loss.Kind {
+// compareObjects compares two versions of an object. It ignores the columns that a setting in LeanCloud's console
+// changes in every object at once.
+func (s *lossFilter) compareObjects(before row, after []byte) loss.Kind {
 	if p := s.next.Manifest.Parts[s.part]; p != nil && p.NoACL {
 		delete(before.columns, "ACL")
 	}
@@ -181,7 +182,7 @@ func (s *sieve) compareObjects(before row, after []byte) loss.Kind {
 	return loss.Compare(text, after)
 }
 
-func (s *sieve) hasExpired(r lostRow) bool {
+func (s *lossFilter) hasExpired(r lostRow) bool {
 	if s.part != conversationsPart && s.part != installationsPart {
 		_, ok := s.expired.get(conversationOf(s.part, r.line))
 		return ok
@@ -191,7 +192,7 @@ func (s *sieve) hasExpired(r lostRow) bool {
 		ISO time.Time `json:"iso"`
 	}
 	if json.Unmarshal(object.columns["lm"], &message) != nil {
-		_ = json.Unmarshal(object.columns["lm"], &message.ISO) // or it has no messages
+		_ = json.Unmarshal(object.columns["lm"], &message.ISO) // on an error, it has no messages
 	}
 	active := max(object.updated(), message.ISO.UnixMilli())
 	return active > 0 && s.next.Manifest.Origin != fromCluster && loss.Expired(classOf(s.part), active, r.at)
@@ -207,7 +208,7 @@ func conversationOf(part string, line []byte) string {
 		OfMember     string `json:"cid"`
 		OfMessage    string `json:"convId"`
 	}
-	_ = json.Unmarshal(line, &l) // or it belongs to none
+	_ = json.Unmarshal(line, &l) // on an error, it belongs to none
 	return cmp.Or(l.Conversation, l.OfMember, l.OfMessage)
 }
 
@@ -220,7 +221,7 @@ func isChat(part string) bool {
 	return strings.HasPrefix(part, "lists/") && part != relationsPart && part != roleMembersPart
 }
 
-// written returns when an object or message was last written, in ms since 1970; 0 for other lines.
+// written returns when an object or message was last written, in Unix milliseconds. It returns 0 for other lines.
 func written(line []byte) int64 {
 	if at := readRow(line).updated(); at > 0 {
 		return at

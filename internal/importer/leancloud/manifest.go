@@ -8,29 +8,29 @@ import (
 	"time"
 )
 
-// format is that of the directory. A number larger by one means that programs for the
-// old one cannot read it.
+// format is the version of the directory's format. A program cannot read a directory with a higher number than it
+// knows.
 const (
 	format         = 1
-	screenedFormat = 2 // of a cluster's directory, whose import must check Manifest.Needs
+	screenedFormat = 2 // for a directory from a cluster, whose import must check Manifest.Needs
 )
 
-// Manifest is the file manifest.json: what a directory has and has not, and where a
-// fetch that was interrupted goes on.
+// Manifest is the file manifest.json. It records what a directory has and lacks, and where an interrupted fetch
+// resumes.
 type Manifest struct {
 	Format int              `json:"format"`
 	Server string           `json:"server"`
 	App    string           `json:"app"`
-	Run    int              `json:"run"`   // each takes everything anew but messages and files that are there
-	Began  time.Time        `json:"began"` // of the run
+	Run    int              `json:"run"`   // each run fetches everything again, except for existing messages and files
+	Began  time.Time        `json:"began"` // when the run began
 	Ended  bool             `json:"ended"` // the run has gone through all parts
 	Parts  map[string]*Part `json:"parts"` // by name: NAME.jsonl has the lines
 	Never  []string         `json:"never"` // what the API does not provide
 
-	Revision int                `json:"revision,omitempty"` // of the program that began the run
+	Revision int                `json:"revision,omitempty"` // the revision of the program that began the run
 	ACLs     bool               `json:"acls,omitempty"`     // the server has returned ACLs in this run
 	Usage    Usage              `json:"usage,omitzero"`
-	Resume   time.Time          `json:"resume,omitzero"`   // when another run can make progress; zero: any time
+	Resume   time.Time          `json:"resume,omitzero"`   // when another run can make progress; zero means any time
 	Exports  map[string]*Export `json:"exports,omitempty"` // by the name of their part
 
 	Snapshots map[string]Snapshot `json:"snapshots,omitempty"` // by the name of their part
@@ -38,8 +38,8 @@ type Manifest struct {
 
 	// Moments has, for each part that was ever whole, the time before which it has every change.
 	Moments map[string]time.Time `json:"moments,omitempty"`
-	// Moment is the time before which the directory has every change: the oldest of Moments and
-	// Edits.Moment. Skipped parts do not count. Zero: a part is refused, or was never whole.
+	// Moment is the time before which the directory has every change. It is the oldest of Moments and Edits.Moment,
+	// ignoring skipped parts. It is zero if a part is refused, or was never whole.
 	Moment time.Time `json:"moment,omitzero"`
 	Edits  Edits     `json:"edits,omitzero"`
 	// WaitingAccounts counts users that are newer than every export, so their password or session may be missing.
@@ -47,7 +47,7 @@ type Manifest struct {
 	LastWrite       Activity `json:"lastWrite,omitzero"`
 
 	Origin    string `json:"origin,omitempty"`    // "leancloud" or "quorate"
-	Allowed   int64  `json:"allowed,omitempty"`   // the day's requests when the last round met code 140
+	Allowed   int64  `json:"allowed,omitempty"`   // the day's request count when the last round received code 140
 	Extended  bool   `json:"extended,omitempty"`  // the run was kept open for a day to refresh its classes
 	Rewriting bool   `json:"rewriting,omitempty"` // messages.jsonl is being replaced, and may not match its part
 
@@ -70,8 +70,8 @@ const emptiedNote = "the app looks emptied or anonymised"
 // Emptied reports whether the app has lost most of its data, or was found without any.
 func (m *Manifest) Emptied() bool { return m.Empty || m.Loss != nil && m.Loss.Emptied }
 
-// reported returns the manifest as it is saved and shown. The affected parts of an emptied app are
-// refused there. The fetch itself treats them as complete, so it reads no more and no less than usual.
+// reported returns the manifest as it is saved and shown, with the affected parts of an emptied app marked as
+// refused. The fetch itself treats those parts as complete, so it reads no more and no less than usual.
 func (m *Manifest) reported() *Manifest {
 	if !m.Emptied() {
 		return m
@@ -88,9 +88,9 @@ func (m *Manifest) reported() *Manifest {
 	return &shown
 }
 
-// revision grows when fetch takes more than before. A run of an earlier revision is not
-// continued, because its complete parts lack something. Revision 0 had no ACLs, no URLs of
-// hosted files, no relations and no exports. Revision 1 had no snapshots.
+// revision increases when a release fetches more than earlier ones did. A run of an earlier revision is not
+// continued, because its complete parts lack something. Revision 0 had no ACLs, no URLs of hosted files, no relations
+// and no exports. Revision 1 had no snapshots.
 const (
 	revision         = snapshotRevision
 	snapshotRevision = 2
@@ -104,7 +104,7 @@ type Usage struct {
 
 // Export is the state of one kind of LeanCloud's own exports.
 type Export struct {
-	Job      string    `json:"job,omitempty"` // started, and not downloaded yet
+	Job      string    `json:"job,omitempty"` // a job that was started, and not downloaded yet
 	Started  time.Time `json:"started,omitzero"`
 	Saved    int       `json:"saved,omitempty"`    // how many archives were ever saved; numbers the next one
 	Archives []Archive `json:"archives,omitempty"` // those in export/, oldest first
@@ -117,30 +117,30 @@ type Export struct {
 type Archive struct {
 	File    string           `json:"file"` // in the directory
 	SHA256  string           `json:"sha256"`
-	Started time.Time        `json:"started,omitzero"` // of its job: what is newer may be missing
+	Started time.Time        `json:"started,omitzero"` // when its job started; newer data may be missing
 	Classes map[string]int64 `json:"classes"`          // objects of each class; in a schema export, 1 for its permissions
 }
 
 // Part is what is known for certain about one file of lines.
 type Part struct {
 	State  State           `json:"state"`
-	Note   string          `json:"note,omitempty"` // for people: why it is not complete
-	Run    int             `json:"run"`            // that this is about
+	Note   string          `json:"note,omitempty"` // tells the user why the part is not complete
+	Run    int             `json:"run"`            // the run that this state belongs to
 	Lines  int64           `json:"lines"`
 	Bytes  int64           `json:"bytes"`
-	SHA256 string          `json:"sha256,omitempty"` // once it has ended
-	Place  json.RawMessage `json:"place,omitempty"`  // where its reader goes on
+	SHA256 string          `json:"sha256,omitempty"` // set once the part has ended
+	Place  json.RawMessage `json:"place,omitempty"`  // the position at which the fetch resumes
 
-	Requests int64 `json:"requests,omitempty"` // about how many it has cost in this run
+	Requests int64 `json:"requests,omitempty"` // the approximate cost of the part in this run
 	NoACL    bool  `json:"noACL,omitempty"`    // the file has all objects of its class, but not their ACLs
 
 	Began time.Time `json:"began,omitzero"`  // no later than the first read for these lines
 	Probe string    `json:"probe,omitempty"` // digest of the class's count and latest objects at that time
 
-	Emptied bool `json:"emptied,omitempty"` // it has all that the server has, and is refused only because of Manifest.Loss
+	Emptied bool `json:"emptied,omitempty"` // the part has all that the server has, and is refused only because of Manifest.Loss
 }
 
-// UnmarshalJSON reads an Emptied part as complete: the next fetch and a confirmed import rely on its file.
+// UnmarshalJSON reads an Emptied part as complete, because the next fetch and a confirmed import rely on its file.
 func (p *Part) UnmarshalJSON(text []byte) error {
 	type plain Part
 	err := json.Unmarshal(text, (*plain)(p))
@@ -150,24 +150,24 @@ func (p *Part) UnmarshalJSON(text []byte) error {
 	return err
 }
 
-// whole tells that the file has all lines.
+// whole reports whether the file has all lines.
 func (p Part) whole() bool {
 	return p.State == Complete || p.State == Refused && (p.NoACL || p.Emptied)
 }
 
-// State is how far a part is.
+// State is the progress of a part.
 type State string
 
 // The states of a part.
 const (
 	Partial   State = "partial"    // there is more to fetch: run the command again
-	Complete  State = "complete"   // everything is there that the server had
-	Refused   State = "refused"    // the server did not give all; the note says why
-	NotServed State = "not served" // the server has no such thing
-	Skipped   State = "skipped"    // it was not wanted
+	Complete  State = "complete"   // the part has everything that the server had
+	Refused   State = "refused"    // the server did not return everything; the note says why
+	NotServed State = "not served" // the server does not provide the part
+	Skipped   State = "skipped"    // the part was left out on request
 )
 
-// never is what no call of the API gives.
+// never lists the data that the API does not provide.
 func never() []string {
 	return []string{
 		"temporary mutes: there is no list of them, and they end within a day",

@@ -10,11 +10,12 @@ import (
 	"time"
 )
 
-// Edits is how far the history was read again. No query finds edited or recalled messages.
+// Edits is the progress of rereading the message history. Rereading is necessary because no query finds edited or
+// recalled messages.
 type Edits struct {
-	Moment time.Time `json:"moment,omitzero"` // messages.jsonl has every edit and recall before it; zero: unknown
-	Began  time.Time `json:"began,omitzero"`  // of the pass that is under way
-	From   int64     `json:"from,omitempty"`  // the timestamp at which that continues
+	Moment time.Time `json:"moment,omitzero"` // messages.jsonl has every edit and recall before this time; zero if unknown
+	Began  time.Time `json:"began,omitzero"`  // when the current pass began
+	From   int64     `json:"from,omitempty"`  // the timestamp at which that pass continues
 }
 
 // Bounds on the memory of one step of a pass.
@@ -32,17 +33,17 @@ type editScan struct {
 	more   bool           // the file has later messages
 
 	edited map[string]json.RawMessage // by key
-	missed []json.RawMessage          // that the file lacks, oldest first
+	missed []json.RawMessage          // messages that the file lacks, oldest first
 	bytes  int
 
-	// A cluster's messages leave the file once it has deleted them or withholds them.
-	served       *names[bool] // nil: the server is LeanCloud
+	// Messages from a cluster are removed from the file once the cluster has deleted them or withholds them.
+	served       *names[bool] // nil if the server is LeanCloud
 	from, before int64        // the timestamps between which served is complete
 	unseen       int          // lines in the range that the server has not returned
 }
 
-// rereadMessages brings edits and recalls up to this fetch's moment, if affordable accepts the cost
-// of a pass. With nil it goes as far as the quota allows, and the next fetch continues there.
+// rereadMessages fetches the edits and recalls up to this fetch's moment, if affordable accepts the cost of a pass.
+// If affordable is nil, it goes as far as the quota allows, and the next fetch continues from there.
 func (f *fetch) rereadMessages(ctx context.Context, affordable func(cost int64) bool) error {
 	edits, p := &f.folder.manifest.Edits, f.folder.part(messagesPart)
 	if p.State != Complete || !edits.Moment.Before(f.since) {
@@ -72,7 +73,7 @@ func (f *fetch) rereadMessages(ctx context.Context, affordable func(cost int64) 
 	return f.folder.save()
 }
 
-// rereadRange takes one step of a pass. What it has found is saved after a refusal too.
+// rereadRange runs one step of a pass. It saves what it has found even after a refusal.
 func (f *fetch) rereadRange(ctx context.Context, edits *Edits) error {
 	s, err := newEditScan(f.folder, edits.From)
 	if err != nil {
@@ -112,7 +113,7 @@ func (f *fetch) rereadRange(ctx context.Context, edits *Edits) error {
 
 func readMessage(line []byte) *message {
 	var m message
-	_ = json.Unmarshal(line, &m) // it was read before it was written
+	_ = json.Unmarshal(line, &m) // it was parsed before it was written
 	return &m
 }
 
@@ -163,7 +164,7 @@ func (s *editScan) compare(m *message, line json.RawMessage) {
 	s.bytes += len(line)
 }
 
-// rewrite replaces messages.jsonl if anything has changed. Messages that LeanCloud no longer has stay.
+// rewrite replaces messages.jsonl if anything has changed. It keeps the messages that LeanCloud no longer has.
 func (s *editScan) rewrite(d *folder) error {
 	if s.bytes == 0 && (s.served == nil || s.unseen == 0) {
 		return nil

@@ -9,49 +9,49 @@ import (
 	"time"
 )
 
-// late is how much younger than its neighbours a message may be found: each run looks again
-// at what was said so long before the newest message that is there.
-const late = 5 * time.Minute
+// overlap is how far out of order the server may list a message. Each run rereads this period before the newest
+// message that it already has.
+const overlap = 5 * time.Minute
 
 const messagesPath = "/1.2/rtm/messages"
 
-// history takes the messages of all conversations, oldest first: those are what the server
-// deletes next, and what is new comes at the end of the file.
+// history fetches the messages of all conversations, oldest first. The server deletes the oldest messages first, and
+// this order lets new messages be appended to the file.
 type history struct {
 	*fetch
 	*writer
 
-	recent []recent        // the messages of the last minutes that are there
+	recent []recent        // the saved messages within the overlap
 	known  map[string]bool // their keys
 }
 
-// recent is a message that may come again.
+// recent is a saved message that the server may return again.
 type recent struct {
 	key   string
 	time  int64
-	begin int64 // of its line
+	begin int64 // the offset of its line
 }
 
-// messagesPlace is where the lines begin that may come again.
-type messagesPlace struct {
+// messagesPosition is the offset of the first line that the server may return again.
+type messagesPosition struct {
 	Recent int64 `json:"recent"`
 }
 
-// message is what is read of one.
+// message holds the fields that are read from a message.
 type message struct {
 	ID           string `json:"msg-id"`
 	Conversation string `json:"conv-id"`
-	To           string `json:"to"`        // the conversation, where conv-id is something else
-	Time         int64  `json:"timestamp"` // ms since 1970
+	To           string `json:"to"`        // the conversation, if conv-id is an internal key
+	Time         int64  `json:"timestamp"` // Unix milliseconds
 	Patched      int64  `json:"patch-timestamp"`
 }
 
-// key is the message's own: copies for several users share its id.
+// key returns a unique key for the message. Its ID is not enough, because copies for several users share it.
 func (m *message) key() string {
 	return strconv.FormatInt(m.Time, 10) + " " + m.ID + " " + m.Conversation + " " + m.To
 }
 
-// messages asks for page after page, until one has nothing more or what was said since.
+// messages fetches pages until one has nothing new, or has messages that were sent after the fetch began.
 func (f *fetch) messages(ctx context.Context, w *writer) error {
 	if f.survey.noMessaging && w.Lines == 0 {
 		return notServed("instant messaging is switched off, and the app has no conversations")
@@ -70,7 +70,7 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 	end := f.newest(began)
 	var from, first int64
 	if len(h.recent) > 0 {
-		from = h.recent[len(h.recent)-1].time - late.Milliseconds()
+		from = h.recent[len(h.recent)-1].time - overlap.Milliseconds()
 	}
 	return f.readHistory(ctx, from, newNames[uint64](), func(page []json.RawMessage, read []message, last int64) (bool, error) {
 		if err := h.keep(page, read); err != nil {
@@ -82,8 +82,8 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 	})
 }
 
-// readHistory visits the pages of messages after a timestamp, oldest first, while visit returns true.
-// A page lacks what a cluster withholds, so visit also gets the time that it reaches. Stored has the
+// readHistory visits the pages of messages after a timestamp, oldest first, while visit returns true. A page lacks
+// what a cluster withholds, so visit also gets the last timestamp that the page covers. The parameter stored has the
 // messages that the caller may drop from the file.
 func (f *fetch) readHistory(ctx context.Context, after int64, stored *names[uint64], visit func([]json.RawMessage, []message, int64) (bool, error)) error {
 	query := url.Values{"reversed": {"true"}, "limit": {strconv.Itoa(pageSize)}}
@@ -99,8 +99,8 @@ func (f *fetch) readHistory(ctx context.Context, after int64, stored *names[uint
 		var written int64
 		for i, text := range found.Items {
 			m := &read[i]
-			if err := json.Unmarshal(text, m); err != nil || m.ID == "" || m.Time < last.Time-late.Milliseconds() {
-				return garbled(messagesPath, "a message that does not come after %d: %s", last.Time, beginning(text))
+			if err := json.Unmarshal(text, m); err != nil || m.ID == "" || m.Time < last.Time-overlap.Milliseconds() {
+				return garbled(messagesPath, "a message that does not come after %d: %s", last.Time, excerpt(text))
 			}
 			last, written = *m, max(written, m.Time, m.Patched)
 		}
@@ -119,15 +119,15 @@ func (f *fetch) readHistory(ctx context.Context, after int64, stored *names[uint
 		if more, err := visit(passed(found.Items, verdicts), passed(read, verdicts), last.Time); err != nil || !more || last == was {
 			return err
 		}
-		// The last message comes again, because a page may end between copies with one id.
+		// Include the last message again, because a page may end between copies with the same ID.
 		query.Set("timestamp", strconv.FormatInt(last.Time, 10))
 		query.Set("msgid", last.ID)
 		query.Set("include_start", "true")
 	}
 }
 
-// newest is when the last message was sent, for the meter: an app may have been silent for
-// years. If the server does not say, it is now.
+// newest returns when the last message was sent, or now if the server does not say. The progress meter needs it,
+// because an app may have been idle for years.
 func (f *fetch) newest(now int64) int64 {
 	var m message
 	if json.Unmarshal(f.survey.newest, &m) != nil || m.Time <= 0 {
@@ -136,13 +136,13 @@ func (f *fetch) newest(now int64) int64 {
 	return min(m.Time, now)
 }
 
-// remember reads the messages that may come again.
+// remember loads the saved messages that the server may return again.
 func (h *history) remember() error {
-	var place messagesPlace
-	if err := h.where(&place); err != nil {
+	var position messagesPosition
+	if err := h.where(&position); err != nil {
 		return err
 	}
-	begin := place.Recent
+	begin := position.Recent
 	return h.folder.lines(h.path, begin, func(next int64, line []byte) error {
 		var m message
 		err := json.Unmarshal(line, &m)
@@ -152,17 +152,17 @@ func (h *history) remember() error {
 	})
 }
 
-// saw remembers a message, and forgets those that are too old to come again.
+// saw remembers a message, and forgets those that are too old to be returned again.
 func (h *history) saw(m *message, begin int64) {
 	h.recent = append(h.recent, recent{m.key(), m.Time, begin})
 	h.known[m.key()] = true
-	for h.recent[0].time < m.Time-late.Milliseconds() {
+	for h.recent[0].time < m.Time-overlap.Milliseconds() {
 		delete(h.known, h.recent[0].key)
 		h.recent = h.recent[1:]
 	}
 }
 
-// keep writes what is new in a page.
+// keep writes the new messages of a page.
 func (h *history) keep(found []json.RawMessage, read []message) error {
 	if len(found) == 0 {
 		return nil
@@ -178,5 +178,5 @@ func (h *history) keep(found []json.RawMessage, read []message) error {
 		h.saw(&m, begin)
 		begin += int64(len(text)) + 1
 	}
-	return h.add(lines, messagesPlace{h.recent[0].begin})
+	return h.add(lines, messagesPosition{h.recent[0].begin})
 }

@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// names maps texts to values in little memory: it keeps only a 64-bit hash of each text.
+// names is a compact map with string keys. It stores only a 64-bit hash of each key.
 type names[V any] struct {
 	seed maphash.Seed
 	mu   sync.Mutex
@@ -21,7 +21,7 @@ func (n *names[V]) get(name string) (V, bool) {
 	return v, ok
 }
 
-// set tells whether the name is new.
+// set stores a value, and reports whether the name is new.
 func (n *names[V]) set(name string, v V) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -17,54 +17,53 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// Options say what to fetch, from where, and how. The first four are needed.
+// Options configure a fetch. The first four fields are required.
 type Options struct {
-	Server    string // the API server, as https://abcd1234.lc-cn-n1-shared.com
-	App       string // its id
+	Server    string // the API server, such as https://abcd1234.lc-cn-n1-shared.com
+	App       string // the app's ID
 	MasterKey string
-	Dir       string // where everything goes; made if it is not there
+	Dir       string // the output directory, which is created if necessary
 
-	Classes    []string // to fetch beside those that the server names
-	Skip       []string // parts to leave out, as "files", "lists/unread" or "classes/Post"
-	FileDomain string   // put before the key of files that have no URL, or one that fails
+	Classes    []string // classes to fetch in addition to those that the server lists
+	Skip       []string // parts to skip, such as "files", "lists/unread" or "classes/Post"
+	FileDomain string   // prefixed to the key of a file whose URL is missing or fails
 
-	AcceptFiles  []string // ids of files that count as good although they contradict their metaData, or "all"
-	RecheckFiles bool     // hash every downloaded file again, also if it looks unchanged
+	AcceptFiles  []string // IDs of files to accept although they contradict their metaData, or "all"
+	RecheckFiles bool     // hash every downloaded file again, even if it looks unchanged
 
-	// Authorities are who vouches for the servers. Default: whom this machine trusts.
+	// Authorities are the CAs that the servers' certificates are verified against. Default: the system's.
 	Authorities *x509.CertPool
-	// Parallel is how many requests are under way at once. Default 4, at most 64.
+	// Parallel is the number of concurrent requests. Default 4, at most 64.
 	Parallel int
-	// Patience is how long one request is tried again before its part is given up in
-	// this run, and how long the run waits for LeanCloud's export at its end. Default 15m.
+	// Patience is the retry timeout: how long one request is retried before this run abandons its part. It is also
+	// how long the end of a run waits for LeanCloud's export. Default 15m.
 	Patience time.Duration
-	// DailyRequests is how many requests are sent to LeanCloud in one day, by all runs in this
-	// directory together. Default DefaultDailyRequests; negative: no limit. There is no limit
-	// for a Quorate cluster.
+	// DailyRequests limits the requests to LeanCloud in one day, for all runs in this directory together. Default
+	// DefaultDailyRequests. A negative value means no limit. There is no limit for a Quorate cluster.
 	DailyRequests int
-	// Wait has Fetch sleep and continue when it would return with Manifest.Resume set.
+	// Wait makes Fetch sleep and continue, instead of returning with Manifest.Resume set.
 	Wait bool
-	// Say takes sentences for people. Default: nobody hears them.
+	// Say receives messages for the user. By default they are discarded.
 	Say func(format string, args ...any)
 
 	now   func() time.Time                           // for tests
 	sleep func(context.Context, time.Duration) error // for tests
-	step  func(what string) error                    // for tests: before each change of the disk
-	sync  func(*os.File) error                       // for tests, which end no machine
+	step  func(what string) error                    // for tests: called before each change to the disk
+	sync  func(*os.File) error                       // for tests, which do not need durability
 }
 
 const (
-	usualParallel = 4
-	mostParallel  = 64
-	usualPatience = 15 * time.Minute
+	defaultParallel     = 4
+	maxParallel         = 64
+	defaultRetryTimeout = 15 * time.Minute
 )
 
 func (o Options) withDefaults() Options {
 	if o.Parallel == 0 {
-		o.Parallel = usualParallel
+		o.Parallel = defaultParallel
 	}
 	if o.Patience == 0 {
-		o.Patience = usualPatience
+		o.Patience = defaultRetryTimeout
 	}
 	if o.DailyRequests == 0 {
 		o.DailyRequests = DefaultDailyRequests
@@ -88,17 +87,17 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// transport connects to servers.
+// transport returns a new HTTP transport that trusts Authorities.
 func (o *Options) transport() *http.Transport {
 	t := http.DefaultTransport.(*http.Transport).Clone()
 	t.TLSClientConfig = &tls.Config{RootCAs: o.Authorities, MinVersion: tls.VersionTLS12}
 	return t
 }
 
-// className is what LeanCloud allows. It is the name of a file, too.
+// className matches the class names that LeanCloud allows. They are also used as file names.
 var className = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]{0,127}$`)
 
-// Validate reports everything that is wrong, in the words of the command line.
+// Validate returns all errors in the options. The errors name the command line's flags.
 func (o *Options) Validate() error {
 	var errs []error
 	check := func(good bool, format string, args ...any) {
@@ -122,7 +121,7 @@ func (o *Options) Validate() error {
 		check(goodID.MatchString(id), `--accept-file: %q is neither the objectId of a file nor "all"`, id)
 	}
 	check(o.FileDomain == "" || isURL(o.FileDomain), "--file-domain must be a URL, such as https://files.example.org")
-	check(o.Parallel >= 0 && o.Parallel <= mostParallel, "--parallel is %d, expected 1 to %d", o.Parallel, mostParallel)
+	check(o.Parallel >= 0 && o.Parallel <= maxParallel, "--parallel is %d, expected 1 to %d", o.Parallel, maxParallel)
 	check(o.Patience >= 0, "--retry-timeout is %v, expected more than 0", o.Patience)
 	return errors.Join(errs...)
 }

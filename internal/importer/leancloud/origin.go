@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// ErrCluster means that a Quorate cluster answers in LeanCloud's place, as after a DNS change.
-// Its data must not pass for LeanCloud's: the import would take what it lacks for deleted.
+// ErrCluster means that the server is a Quorate cluster instead of LeanCloud, as after a DNS change. The cluster's
+// data must not be saved as LeanCloud's, because the import would treat the rows that it lacks as deleted.
 var ErrCluster = errors.New("--server leads to a Quorate cluster")
 
-// exportHeader asks a cluster for passwords and ACLs. A cluster repeats it in its response.
+// exportHeader requests passwords and ACLs from a cluster. A cluster echoes it in its response.
 const exportHeader = "X-Quorate-Export"
 
 // The values of Manifest.Origin.
@@ -18,8 +18,8 @@ const (
 	fromCluster   = "quorate"
 )
 
-// Source names the app that was fetched. An app keeps its id when it moves to a cluster, but has
-// other rows there, so a fetch of one proves no deletion in the other.
+// Source identifies the app that was fetched. An app keeps its ID when it moves to a cluster, but has different rows
+// there. A fetch of one therefore proves no deletion in the other.
 func (m *Manifest) Source() string {
 	if p := m.Parts[dataExport]; m.Origin == fromCluster || m.Origin == "" && p != nil && p.State == NotServed {
 		return m.App + "@" + fromCluster
@@ -27,7 +27,7 @@ func (m *Manifest) Source() string {
 	return m.App
 }
 
-// metCluster notes that the server is a cluster, or fails if the directory is LeanCloud's.
+// metCluster records that the server is a cluster. It fails if the directory holds a copy of LeanCloud.
 func (a *api) metCluster() error {
 	if a.onlyLeanCloud {
 		return fmt.Errorf("%w, and %s holds a copy of LeanCloud: give --server an address that still leads to LeanCloud "+
@@ -50,8 +50,8 @@ func (f *fetch) bindOrigin() {
 	f.folder.markCluster()
 }
 
-// inferOrigin fills in the origin of a directory of an earlier release, if that shows it. Only a
-// cluster has no export jobs, and returns secrets with its users.
+// inferOrigin sets the origin of a directory from an earlier release, if its contents show it. Only a cluster has no
+// export jobs, and returns secrets with its users.
 func (d *folder) inferOrigin() error {
 	m := &d.manifest
 	switch p := m.Parts[dataExport]; {

@@ -11,37 +11,37 @@ import (
 	"strconv"
 )
 
-// paged is a list of the API that comes page by page.
+// paged is a paginated list of the API.
 type paged struct {
 	of    owner
 	group string
 	path  string
-	query url.Values // of the first page
+	query url.Values // the query for the first page
 	turn  turn
-	line  func(item json.RawMessage, p *page) json.RawMessage // nil: the item with its owner
+	line  func(item json.RawMessage, p *page) json.RawMessage // formats an item; by default, the item with its owner
 
-	version uint64 // see question
-	offsets bool   // pages are counted by offset, or the guide does not say how
+	version uint64 // see lookup
+	offsets bool   // pages are addressed by offset, or LeanCloud does not document how
 
 	screened bool // a cluster must give verdicts
 }
 
-// turn changes a query to that for the page after p; false: there is none.
+// turn updates a query for the page after p. It returns false if there is no such page.
 type turn func(query url.Values, p *page) bool
 
-// cursor is where a paged list goes on.
+// cursor is the position at which a paged list resumes.
 type cursor struct {
 	Query url.Values `json:"query"`
-	First string     `json:"first,omitempty"` // digest of the first item of the page before
+	First string     `json:"first,omitempty"` // the digest of the previous page's first item
 
-	Shifting bool `json:"shifting,omitempty"` // see answer
+	Shifting bool `json:"shifting,omitempty"` // see response
 }
 
-// question returns the question for the list. One answer has about a thousand items at most, so
-// that a list of any length needs little memory.
-func (l paged) question(f *fetch) question {
-	return question{key: l.of.key(), group: l.group, version: l.version, ask: func(ctx context.Context, from *cursor) answer {
-		a := answer{next: from}
+// lookup returns the lookup for the list. One response has at most about a thousand items, so a list of any length
+// needs little memory.
+func (l paged) lookup(f *fetch) lookup {
+	return lookup{key: l.of.key(), group: l.group, version: l.version, perform: func(ctx context.Context, from *cursor) response {
+		a := response{next: from}
 		for len(a.lines) < pageSize {
 			if l.page(ctx, f, &a); a.err != nil || a.next == nil {
 				break
@@ -51,8 +51,8 @@ func (l paged) question(f *fetch) question {
 	}}
 }
 
-// page adds the next page to an answer.
-func (l paged) page(ctx context.Context, f *fetch, a *answer) {
+// page adds the next page to a response.
+func (l paged) page(ctx context.Context, f *fetch, a *response) {
 	at := cursor{Query: l.query}
 	if a.next != nil {
 		at = *a.next
@@ -96,14 +96,14 @@ func (l paged) page(ctx context.Context, f *fetch, a *answer) {
 	}
 }
 
-// get asks for a page. The largest limit is not documented for every list, so it goes without
-// one where the server refuses it.
+// get requests a page. The maximum limit is not documented for every list, so get omits the limit if the server
+// refuses it.
 func (l paged) get(ctx context.Context, f *fetch, query url.Values, p *page) error {
 	if _, refuses := f.noLimit.Load(l.group); refuses {
 		query.Del("limit")
 	}
 	err := f.api.get(ctx, l.path, query, p)
-	if r := refusalOf(err); r != nil && r.code == codeBlacklistsOff && f.ofCluster() { // it may have bans all the same
+	if r := refusalOf(err); r != nil && r.code == codeBlacklistsOff && f.ofCluster() { // the cluster may still have bans
 		return errUnscreened
 	}
 	if r := refusalOf(err); !final(err) || r.status != http.StatusBadRequest || r.unserved() || !query.Has("limit") {
@@ -116,37 +116,37 @@ func (l paged) get(ctx context.Context, f *fetch, query url.Values, p *page) err
 	return err
 }
 
-// full tells that there are signs of more items after the page.
+// full reports whether there are signs of more items after the page.
 func (p *page) full(query url.Values) bool {
 	limit, err := strconv.Atoi(query.Get("limit"))
 	return err == nil && len(p.Items) >= limit || p.Next != "" || p.Count != nil && *p.Count > int64(len(p.Items))
 }
 
-// byNext follows lists that tell where they go on.
+// byNext pages through a list that returns a cursor.
 func byNext(query url.Values, p *page) bool {
 	query.Set("next", p.Next)
 	return p.Next != ""
 }
 
-// bySkip follows lists that are asked for by number.
+// bySkip pages through a list by offset.
 func bySkip(query url.Values, p *page) bool {
-	skip, _ := strconv.Atoi(query.Get("skip")) // none is 0
+	skip, _ := strconv.Atoi(query.Get("skip")) // a missing value is 0
 	query.Set("skip", strconv.Itoa(skip+len(p.Items)))
 	return true
 }
 
-// byID follows a query in the order of the ids, after the last one: servers limit skip. The count
-// that comes with a page saves the request for an empty last page.
+// byID pages through a query in ID order, because servers limit skip. The count that comes with a page saves the
+// request for an empty last page.
 func byID(query url.Values, p *page) bool {
 	where, last := map[string]json.RawMessage{}, idOf(p.Items[len(p.Items)-1])
-	_ = json.Unmarshal([]byte(query.Get("where")), &where) // this command has written it
+	_ = json.Unmarshal([]byte(query.Get("where")), &where) // this package wrote it
 	where["objectId"] = json.RawMessage(`{"$gt":` + quote(last) + `}`)
 	text, _ := json.Marshal(where) // it was read as JSON
 	query.Set("where", string(text))
 	return p.Count == nil || p.full(query)
 }
 
-// bySubscriber follows the subscribers of a service after the last one.
+// bySubscriber pages through the subscribers of a service.
 func bySubscriber(query url.Values, p *page) bool {
 	var last subscriber
 	_ = json.Unmarshal(p.Items[len(p.Items)-1], &last) // without a name the list ends
@@ -154,7 +154,7 @@ func bySubscriber(query url.Values, p *page) bool {
 	return last.Client != ""
 }
 
-// byMessage follows a history, newest first.
+// byMessage pages through a message history, newest first.
 func byMessage(query url.Values, p *page) bool {
 	var last message
 	_ = json.Unmarshal(p.Items[len(p.Items)-1], &last) // without an id the list ends
@@ -168,8 +168,8 @@ type subscriber struct {
 	Client string `json:"subscriber"`
 }
 
-// quote returns a text as JSON.
+// quote encodes a string as JSON.
 func quote(text string) string {
-	quoted, _ := json.Marshal(text) // a text
+	quoted, _ := json.Marshal(text) // encoding a string never fails
 	return string(quoted)
 }

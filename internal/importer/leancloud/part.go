@@ -12,9 +12,8 @@ import (
 	"time"
 )
 
-// writer adds lines to a part. A part that is taken anew in each run is written beside the
-// old file, as NAME.jsonl.part, and takes its place at the end; one that grows stays
-// where it is.
+// writer adds lines to a part. A part that each run fetches again is written to NAME.jsonl.part, which replaces the
+// old file at the end. A part that only grows is appended to in place.
 type writer struct {
 	Part
 
@@ -26,12 +25,12 @@ type writer struct {
 	opened time.Time // no later than the first read by this writer
 	unsure bool      // even a whole file proves no deletion
 
-	unanswered *names[bool] // owners in a list whose earlier lines stay; nil: none
-	replaced   string       // the SHA-256 of the file whose lines were taken over
+	unanswered *names[bool] // owners in a list whose earlier lines are kept; may be nil
+	replaced   string       // the SHA-256 of the file whose lines were inherited
 }
 
-// open goes on where the manifest says, and cuts off what stands behind that: nobody
-// knows whether it is whole. Without its file, a part begins anew.
+// open resumes a part at the position in the manifest. It truncates anything after that position, which may be
+// incomplete. If the part's file is missing, the part starts over.
 func (d *folder) open(name string, grows bool, now time.Time) (*writer, error) {
 	w := &writer{Part: d.part(name), dir: d, name: name, path: name + ".jsonl", opened: now}
 	if !grows {
@@ -59,7 +58,7 @@ func (d *folder) open(name string, grows bool, now time.Time) (*writer, error) {
 	return w, w.cut()
 }
 
-// cut takes away what the manifest does not count.
+// cut truncates the file to the size that the manifest records.
 func (w *writer) cut() error {
 	if err := w.file.Truncate(w.Bytes); err != nil {
 		return err
@@ -68,20 +67,19 @@ func (w *writer) cut() error {
 	return err
 }
 
-// where reads the place where the reader of the part goes on, if it has noted one.
-func (w *writer) where(place any) error {
+// where decodes the position at which the part resumes, if one was saved.
+func (w *writer) where(position any) error {
 	if len(w.Place) == 0 {
 		return nil
 	}
-	if err := json.Unmarshal(w.Place, place); err != nil {
+	if err := json.Unmarshal(w.Place, position); err != nil {
 		return fmt.Errorf("read the place in %s: %w", w.name, err)
 	}
 	return nil
 }
 
-// add puts lines behind the others, and then notes them together with the place where
-// their reader goes on.
-func (w *writer) add(lines []json.RawMessage, place any) error {
+// add appends lines, and then records them in the manifest together with the position at which to resume.
+func (w *writer) add(lines []json.RawMessage, position any) error {
 	var text bytes.Buffer
 	for _, line := range lines {
 		text.Write(line)
@@ -93,14 +91,14 @@ func (w *writer) add(lines []json.RawMessage, place any) error {
 		}
 	}
 	var err error
-	if w.Place, err = json.Marshal(place); err != nil {
+	if w.Place, err = json.Marshal(position); err != nil {
 		return fmt.Errorf("note the place in %s: %w", w.name, err)
 	}
 	w.Lines, w.Bytes = w.Lines+int64(len(lines)), w.Bytes+int64(text.Len())
 	return w.dir.note(w.name, w.Part)
 }
 
-// restart begins anew, when the reader cannot go on after what is there.
+// restart empties the part. It is for a fetch that cannot resume after the existing lines.
 func (w *writer) restart() error {
 	empty := w.Bytes == 0
 	if w.Part = (Part{State: Partial, Note: w.Note, Began: w.opened}); empty {

@@ -12,12 +12,12 @@ import (
 const (
 	sayEvery = 10 * time.Second
 
-	// tellingPart of a part has to be there before it tells how long the rest takes: messages
-	// are counted by their times, and do not come evenly.
-	tellingPart = 0.01
+	// minProgress is the fraction of a part that must be fetched before the remaining time is estimated. The progress
+	// of messages is measured by their timestamps, which are unevenly distributed.
+	minProgress = 0.01
 )
 
-// meter knows how far the parts are that are being fetched, and says it now and then.
+// meter tracks the progress of the parts that are being fetched, and prints it periodically.
 type meter struct {
 	now func() time.Time
 	say func(format string, args ...any)
@@ -27,15 +27,15 @@ type meter struct {
 	said  time.Time
 }
 
-// pace is how fast a part goes.
+// pace is the progress of one part.
 type pace struct {
 	began time.Time
-	lines int64   // that are there
-	from  float64 // how much of it was there then, 0 to 1
-	done  float64 // and is now
+	lines int64   // fetched so far
+	from  float64 // the fraction that was done at began, from 0 to 1
+	done  float64 // the fraction that is done now
 }
 
-// at notes how much of a part is there: lines, and their part of all, 0 to 1.
+// at records the progress of a part: its number of lines, and the fraction that is done.
 func (m *meter) at(name string, lines int64, done float64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -59,14 +59,14 @@ func (m *meter) ended(name string) {
 	delete(m.parts, name)
 }
 
-// text says how far each part is, and when the last of them will be there.
+// text describes the progress of each part, and the time until the last one is done.
 func (m *meter) text(now time.Time) string {
 	var all []string
 	var left time.Duration
 	for _, name := range slices.Sorted(maps.Keys(m.parts)) {
 		p := m.parts[name]
 		all = append(all, fmt.Sprintf("%s %d (%.0f%%)", name, p.lines, 100*p.done))
-		if p.done-p.from >= tellingPart {
+		if p.done-p.from >= minProgress {
 			left = max(left, time.Duration(float64(now.Sub(p.began))*(1-p.done)/(p.done-p.from)))
 		}
 	}

@@ -15,17 +15,17 @@ const DefaultDailyRequests = 15_000
 
 const quotaExceeded = "the app's daily quota at LeanCloud is used up (code 140)"
 
-// inBeijing returns a time in the zone of LeanCloud's days.
+// inBeijing converts a time to the time zone in which LeanCloud counts days.
 func inBeijing(t time.Time) time.Time { return t.In(time.FixedZone("CST", 8*60*60)) }
 
-// nextDay is shortly after LeanCloud's next midnight: its clock may be behind ours.
+// nextDay returns a time shortly after LeanCloud's next midnight, because LeanCloud's clock may be behind ours.
 func nextDay(now time.Time) time.Time {
 	t := inBeijing(now)
 	return time.Date(t.Year(), t.Month(), t.Day()+1, 0, 5, 0, 0, t.Location()).UTC()
 }
 
-// quota counts the requests of a day. It stops them when the budget is spent, or when the server
-// says that the app's quota is.
+// quota counts the requests of a day. It stops them when the budget is spent, or when the server reports that the
+// app's quota is used up.
 type quota struct {
 	now func() time.Time
 
@@ -36,8 +36,8 @@ type quota struct {
 	exceeded bool // the server has answered code 140
 
 	observed int64  // Manifest.Allowed
-	sent     int64  // since resume
-	ceiling  *int64 // on sent, during within
+	sent     int64  // requests since resume
+	ceiling  *int64 // the limit on sent during a call of within
 }
 
 // take counts a request that is about to be sent, or refuses it.
@@ -76,7 +76,7 @@ func (q *quota) refusal() *refusal {
 	return nil
 }
 
-// refused learns from the server's answer to a request.
+// refused updates the quota from a refused request.
 func (q *quota) refused(r *refusal) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -120,8 +120,8 @@ func (q *quota) today() Usage {
 // unlimited stands for the requests of a day without a budget.
 const unlimited = 1 << 40
 
-// daily is how many requests a day can be expected: the budget, or fewer if the live app has
-// recently left fewer.
+// daily returns the expected number of requests per day. That is the budget, or less if the live app has recently
+// left less.
 func (q *quota) daily() int64 {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -159,7 +159,7 @@ func (q *quota) sentInRound() int64 {
 	return q.sent
 }
 
-// within lets do send at most n requests. Calls do not overlap.
+// within calls do, and limits it to n requests. Calls must not overlap.
 func (q *quota) within(n int64, do func() error) error {
 	set := func(ceiling *int64) {
 		q.mu.Lock()

@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// A continued run reads again what earlier calls of Fetch had finished. Before its unfinished
-// work it spends at most half of a day's requests on that, so every run ends.
+// A continued run rereads what earlier calls of Fetch had finished. It spends at most half of a day's requests on
+// that before it turns to its unfinished work, so every run ends.
 const (
-	refreshShare = 2  // a day's requests are divided by this
-	cheapShare   = 20 // and by this, for one list
+	refreshShare = 2  // a day's requests divided by this are the allowance for refreshing
+	cheapShare   = 20 // a day's requests divided by this are the limit for one list
 	fixedCost    = 30 // about what any round spends on probes and export jobs
 )
 
-// afford takes the cost of a refresh from the allowance, if it fits there and into today's budget.
+// afford deducts the cost of a refresh from the allowance, if the cost fits both the allowance and today's budget.
 func (f *fetch) afford(cost int64) bool {
 	if cost > min(f.allowance, f.api.quota.remaining()) {
 		return false
@@ -39,7 +39,7 @@ func (f *fetch) outdatedClasses() (parts []string, cost int64) {
 // classCost includes the request for the sample.
 func (f *fetch) classCost(part string) int64 { return f.folder.part(part).Requests + 1 }
 
-// reopen has a finished part read again. Its file and snapshot stay until then.
+// reopen marks a finished part to be read again. Its file and snapshot are kept until then.
 func (f *fetch) reopen(part string) {
 	f.folder.update(func(m *Manifest) { m.Parts[part] = &Part{State: Partial, Run: m.Run} })
 }
@@ -55,7 +55,7 @@ func (f *fetch) reopenCheapClasses() {
 	}
 }
 
-// fetchLists asks what this run has not asked yet, and all of the cheap lists.
+// fetchLists makes the lookups that this run has not made yet, and renews the cheap lists completely.
 func (f *fetch) fetchLists(ctx context.Context) error {
 	cheap := func(cost int64) bool { return cost <= f.api.quota.daily()/cheapShare && f.afford(cost) }
 	if err := f.rereadMessages(ctx, f.afford); err != nil {
@@ -69,7 +69,7 @@ func (f *fetch) fetchLists(ctx context.Context) error {
 	return nil
 }
 
-// refreshRest reads again what was too expensive before the unfinished work was done.
+// refreshRest rereads what was too expensive to refresh before the unfinished work was done.
 func (f *fetch) refreshRest(ctx context.Context) error {
 	if err := f.refreshClasses(ctx); err != nil {
 		return err
@@ -86,8 +86,8 @@ func (f *fetch) refreshRest(ctx context.Context) error {
 	return f.api.quota.within(f.spare(), func() error { return f.rereadMessages(ctx, nil) })
 }
 
-// refreshClasses ends a run with its outdated classes. If they need another day, the run stays
-// open for that once. If they need more than a day, they keep their older moments.
+// refreshClasses rereads the outdated classes at the end of a run. If they need another day's budget, the run stays
+// open for that, but only once. If they need more than a day, they keep their older moments.
 func (f *fetch) refreshClasses(ctx context.Context) error {
 	m, q := &f.folder.manifest, f.api.quota
 	parts, cost := f.outdatedClasses()
@@ -107,7 +107,7 @@ func (f *fetch) refreshClasses(ctx context.Context) error {
 	return f.fetchLists(ctx)
 }
 
-// revisitLists renews answers in the lists that this round has published.
+// revisitLists renews responses in the lists that this round has published.
 func (f *fetch) revisitLists(ctx context.Context, fresh freshness) error {
 	revisited := map[string]bool{}
 	for _, l := range lists() {

@@ -12,21 +12,21 @@ import (
 	"github.com/quorate/quorate/internal/truncate"
 )
 
-// refusal is why a question has no answer. All other errors are of this machine.
+// refusal is a failed request. Errors of any other type are local.
 type refusal struct {
 	path   string
-	status int           // of HTTP; 0: no answer came; 200: it was not the API's; or incomplete
-	code   int           // of the API; 0: none
-	text   string        // what the server says, or how its answer begins
-	after  time.Duration // when to ask again, if the server has said so
+	status int           // the HTTP status; 0 for no response; 200 for a response that is not the API's; or a negative constant
+	code   int           // the API's error code, or 0
+	text   string        // the server's error text, or the start of its response
+	after  time.Duration // the server's Retry-After, or 0
 
-	download bool // the answer is from a file host, not from the API
+	download bool // the response is from a file host, not from the API
 }
 
-// Codes of the API that decide what is done.
+// The API's error codes that need special handling.
 const (
 	codeNoObject      = 101  // no such object, or no such class
-	codeNoSession     = 113  // the server gives this to users alone
+	codeNoSession     = 113  // the server provides this only to signed-in users
 	codeServiceOff    = 119  // a switch in the console forbids it
 	codeTimeout       = 124  // the query took too long
 	codeQuota         = 140  // the app's daily quota is used up; the HTTP status is not documented
@@ -34,60 +34,60 @@ const (
 	codeMessagingOff  = 4100 // instant messaging is switched off
 	codeConvQuota     = 4318 // codeQuota, from the messaging API
 	codeNoConv        = 4303 // no such conversation
-	codeNoTarget      = 4401 // the same, of messages
-	codeRolesOff      = 4325 // the app has not switched on roles
-	codeBlacklistsOff = 4544 // nor blacklists
+	codeNoTarget      = 4401 // no such conversation, from the endpoints for messages
+	codeRolesOff      = 4325 // the app has not enabled roles
+	codeBlacklistsOff = 4544 // the app has not enabled blacklists
 )
 
-// Statuses of refusals whose text says all.
+// Statuses of refusals that are described only by their text.
 const (
-	incomplete = -1 // something is missing, and asking again does not help
+	incomplete = -1 // something is missing, and a retry does not help
 	paused     = -2 // the request was not sent, because of the daily quota
 )
 
-// Where things are in LeanCloud's console, in both of its languages.
+// The locations of settings in LeanCloud's console, in both of its languages.
 const (
 	aclSwitch     = `Data Storage > Settings > "Include ACL with objects being queried" (数据存储 > 服务设置 > 查询设置 > 查询时返回值包括 ACL)`
 	serviceSwitch = "Settings > Security > Service switches (设置 > 安全中心 > 服务开关)"
 	consoleExport = "Data Storage > Import/Export (数据存储 > 导入导出)"
 )
 
-const mostError = 4 << 10 // bytes of an error that comes with a status of success
+const maxError = 4 << 10 // the maximum bytes of an error that comes with a success status
 
 // isError recognizes an error of the API by its body alone.
 func isError(body []byte) bool {
 	var said struct {
 		Code int `json:"code"`
 	}
-	return len(body) <= mostError && json.Unmarshal(body, &said) == nil && said.Code != 0
+	return len(body) <= maxError && json.Unmarshal(body, &said) == nil && said.Code != 0
 }
 
-const mostShown = 160 // bytes of an answer in an error
+const maxShown = 160 // the maximum bytes of a response that an error quotes
 
-// refused reads an answer that is no success.
-func refused(path string, answer *http.Response, body []byte) *refusal {
-	r := &refusal{path: path, status: answer.StatusCode, after: retryAfter(answer.Header)}
+// refused parses an unsuccessful response.
+func refused(path string, response *http.Response, body []byte) *refusal {
+	r := &refusal{path: path, status: response.StatusCode, after: retryAfter(response.Header)}
 	var said struct {
 		Code  int    `json:"code"`
 		Error string `json:"error"`
 	}
 	if json.Unmarshal(body, &said) == nil && (said.Code != 0 || said.Error != "") {
-		r.code, r.text = said.Code, beginning([]byte(said.Error))
+		r.code, r.text = said.Code, excerpt([]byte(said.Error))
 		if r.code == codeNoSession {
 			r.text = "only signed-in users may request it"
 		}
 		return r
 	}
-	r.text = beginning(htmlTag.ReplaceAll(body[:min(len(body), mostError)], []byte(" ")))
+	r.text = excerpt(htmlTag.ReplaceAll(body[:min(len(body), maxError)], []byte(" ")))
 	return r
 }
 
 var htmlTag = regexp.MustCompile(`(?s)<style.*?</style>|<[^>]*>`)
 
-// beginning is how a text that nobody has foreseen begins, on one line.
-func beginning(body []byte) string {
-	words := strings.Fields(truncate.UTF8(string(body), 4*mostShown))
-	return truncate.UTF8(strings.Join(words, " "), mostShown)
+// excerpt returns the start of an unexpected response, on one line.
+func excerpt(body []byte) string {
+	words := strings.Fields(truncate.UTF8(string(body), 4*maxShown))
+	return truncate.UTF8(strings.Join(words, " "), maxShown)
 }
 
 // Error says what happened, and what to do about it.
@@ -136,7 +136,7 @@ func (r *refusal) advice() string {
 	return ""
 }
 
-// again tells whether the same question may be answered later.
+// again reports whether a retry of the same request may succeed.
 func (r *refusal) again() bool {
 	if r.archived() || r.switchedOff() || r.gone() || r.unserved() {
 		return false
@@ -145,25 +145,25 @@ func (r *refusal) again() bool {
 		r.status == http.StatusRequestTimeout || r.status >= 500 || r.code == codeTimeout
 }
 
-// overQuota tells that the request has to wait for the next day.
+// overQuota reports whether the request must wait for the next day.
 func (r *refusal) overQuota() bool {
 	return r.status == paused || r.code == codeQuota || r.code == codeConvQuota
 }
 
-// archived also looks at the text, because a gateway's timeout has the same number.
+// archived reports whether the app is archived. It also checks the text, because a gateway timeout has the same
+// number.
 func (r *refusal) archived() bool {
 	return r.code == codeArchived && (r.status != http.StatusGatewayTimeout || strings.Contains(r.text, "archived"))
 }
 
 func (r *refusal) switchedOff() bool { return r.code == codeServiceOff || r.code == codeMessagingOff }
 
-// gone tells that what was asked about is not there (any more).
+// gone reports whether the requested object does not exist.
 func (r *refusal) gone() bool {
 	return r.code == codeNoObject || r.code == codeNoConv || r.code == codeNoTarget
 }
 
-// unserved tells that the server does not know the call, or the app has never switched on
-// what it is about.
+// unserved reports whether the server does not know the endpoint, or the app has never enabled the feature.
 func (r *refusal) unserved() bool {
 	if r.overQuota() || r.archived() || r.switchedOff() {
 		return false
@@ -178,7 +178,7 @@ func refusalOf(err error) *refusal {
 	return r
 }
 
-// serverFault tells that the server has answered, and has failed at this very request.
+// serverFault reports whether the server has responded, but failed on this particular request.
 func (r *refusal) serverFault() bool {
 	return !r.overQuota() && (r.status == http.StatusInternalServerError || r.code == codeTimeout)
 }

@@ -13,7 +13,7 @@ import (
 	"strconv"
 )
 
-// The parts with the members of relations. An object says only that it has a relation.
+// The parts with the members of relations. An object itself only declares that it has a relation.
 const (
 	roleMembersPart = "lists/role-members" // the users and roles of a role
 	relationsPart   = "lists/relations"    // all others
@@ -31,7 +31,7 @@ func pointer(class, id string) string {
 	return fmt.Sprintf(`{"__type":"Pointer","className":%s,"objectId":%s}`, quote(class), quote(id))
 }
 
-// idQuery asks for the ids of all matches.
+// idQuery returns a query for the IDs of all matches.
 func idQuery(where string) url.Values {
 	return url.Values{"where": {where}, "keys": {"objectId"}, "order": {"objectId"}, "count": {"1"}, "limit": {strconv.Itoa(pageSize)}}
 }
@@ -50,34 +50,34 @@ func (r relation) members(id string) paged {
 			return r.line(id, idOf(item), cmp.Or(r.target, p.Class))
 		},
 	}
-	if r.target == "" { // as the SDKs ask
+	if r.target == "" { // the SDKs do the same
 		l.query.Set("redirectClassNameForKey", r.key)
 	}
 	return l
 }
 
-// question asks for the members of one object's relation. A Quorate cluster has an endpoint for that,
-// because its queries find only a thousand. Older clusters are queried.
-func (r relation) question(f *fetch, id string) question {
+// lookup returns the lookup for the members of one object's relation. A Quorate cluster has a special endpoint for
+// that, because its queries find only a thousand members. For older clusters it falls back to a query.
+func (r relation) lookup(f *fetch, id string) lookup {
 	l := r.members(id)
-	query := l.question(f)
+	query := l.lookup(f)
 	if !f.survey.cluster {
 		return query
 	}
 	l.path = fmt.Sprintf("/1.1/scan/relations/%s/%s/%s", r.class, url.PathEscape(id), url.PathEscape(r.key))
 	l.query, l.turn = nil, func(url.Values, *page) bool { return false }
-	return question{key: query.key, group: query.group, ask: func(ctx context.Context, from *cursor) answer {
+	return lookup{key: query.key, group: query.group, perform: func(ctx context.Context, from *cursor) response {
 		if from == nil {
-			a := l.question(f).ask(ctx, nil)
+			a := l.lookup(f).perform(ctx, nil)
 			if why := refusalOf(a.err); why == nil || !why.unserved() {
 				return a
 			}
 		}
-		return query.ask(ctx, from)
+		return query.perform(ctx, from)
 	}}
 }
 
-// owners lists the objects whose relation has one member.
+// owners lists the objects whose relation contains a given member.
 func (r relation) owners(member string) paged {
 	return paged{
 		of: owner{Class: r.class, Key: r.key, Relation: member}, group: r.String(), path: classesPath + r.class, turn: byID,
@@ -86,20 +86,20 @@ func (r relation) owners(member string) paged {
 	}
 }
 
-// roleMembers asks for the users and the roles that are in a role of the storage.
-func roleMembers(_ context.Context, f *fetch) (questions, error) {
-	return f.folder.about(classesPrefix+roleClass, func(line []byte) (all []question) {
+// roleMembers looks up the users and the roles that belong to each object of _Role.
+func roleMembers(_ context.Context, f *fetch) (lookups, error) {
+	return f.folder.about(classesPrefix+roleClass, func(line []byte) (all []lookup) {
 		for _, r := range []relation{{roleClass, "users", userClass}, {roleClass, "roles", roleClass}} {
 			l := r.members(idOf(line))
 			l.of, l.line, l.version = owner{Role: idOf(line), Relation: r.key}, nil, checksum(0, line)
-			all = append(all, l.question(f))
+			all = append(all, l.lookup(f))
 		}
 		return all
 	}), nil
 }
 
-// relationsIn finds the relations among the columns of a schema, whose field is "type", or of an
-// object, whose field is "__type". Those of roleMembers are left out.
+// relationsIn finds the relations among the columns of a schema or an object. The parameter field is "type" for a
+// schema, and "__type" for an object. It omits the relations that roleMembers handles.
 func relationsIn(class string, text []byte, field string) (all []relation) {
 	if !bytes.Contains(text, []byte(`"Relation"`)) {
 		return nil
@@ -111,7 +111,7 @@ func relationsIn(class string, text []byte, field string) (all []relation) {
 		}
 		if column := readRow(columns[key]).columns; string(column[field]) == `"Relation"` {
 			r := relation{class: class, key: key}
-			_ = json.Unmarshal(column["className"], &r.target) // else it is unknown
+			_ = json.Unmarshal(column["className"], &r.target) // on an error, the target is unknown
 			all = append(all, r)
 		}
 	}
@@ -122,7 +122,7 @@ func (f *fetch) relationColumns(class string) []relation {
 	return relationsIn(class, f.schemas[class], "type")
 }
 
-// relationSources are the parts of the classes that may have a relation.
+// relationSources returns the parts of the classes that may have a relation.
 func relationSources(f *fetch) (parts []string) {
 	for _, class := range f.classes {
 		if len(f.relationColumns(class)) > 0 || f.unnamed != nil {
@@ -132,7 +132,7 @@ func relationSources(f *fetch) (parts []string) {
 	return parts
 }
 
-// relationInputs are all parts that decide which questions relations asks.
+// relationInputs returns all parts that determine the lookups for relations.
 func relationInputs(f *fetch) []string {
 	parts := append(relationSources(f), schemasPart)
 	for _, class := range f.classes {
@@ -145,10 +145,9 @@ func relationInputs(f *fetch) []string {
 	return slices.Compact(parts)
 }
 
-// relations asks for the members of all relations: those that the schema names, and those that
-// objects show.
-func relations(ctx context.Context, f *fetch) (questions, error) {
-	var all []questions
+// relations looks up the members of all relations, whether a schema declares them or only an object does.
+func relations(ctx context.Context, f *fetch) (lookups, error) {
+	var all []lookups
 	for _, class := range f.classes {
 		if slices.Contains(f.api.Skip, classesPrefix+class) {
 			continue
@@ -161,18 +160,18 @@ func relations(ctx context.Context, f *fetch) (questions, error) {
 				return nil, err
 			case ok:
 				reversed = append(reversed, r)
-				all = append(all, f.folder.about(f.parts[r.target], func(line []byte) []question {
+				all = append(all, f.folder.about(f.parts[r.target], func(line []byte) []lookup {
 					l := r.owners(idOf(line))
 					l.version = checksum(0, []byte(f.folder.part(f.parts[class]).SHA256))
-					return []question{l.question(f)}
+					return []lookup{l.lookup(f)}
 				}))
-			case !f.survey.cluster: // there, an object without the column has no members
+			case !f.survey.cluster: // in a cluster, an object without the column has no members
 				forward = append(forward, r)
 			}
 		}
-		all = append(all, f.folder.about(f.parts[class], func(line []byte) []question { return relationsOf(f, class, line, forward, reversed) }))
+		all = append(all, f.folder.about(f.parts[class], func(line []byte) []lookup { return relationsOf(f, class, line, forward, reversed) }))
 	}
-	return func(visit func(question) error) error {
+	return func(visit func(lookup) error) error {
 		for _, some := range all {
 			if err := some(visit); err != nil {
 				return err
@@ -182,13 +181,13 @@ func relations(ctx context.Context, f *fetch) (questions, error) {
 	}, nil
 }
 
-// relationsOf asks for the members of an object's relations, except for the reversed ones.
-func relationsOf(f *fetch, class string, object []byte, forward, reversed []relation) (all []question) {
-	asked := slices.Clone(reversed)
+// relationsOf returns the lookups for the members of an object's relations, except for the reversed ones.
+func relationsOf(f *fetch, class string, object []byte, forward, reversed []relation) (all []lookup) {
+	requested := slices.Clone(reversed)
 	for _, r := range slices.Concat(relationsIn(class, object, "__type"), forward) {
-		if !slices.ContainsFunc(asked, func(other relation) bool { return other.key == r.key }) {
-			asked = append(asked, r)
-			q := r.question(f, idOf(object))
+		if !slices.ContainsFunc(requested, func(other relation) bool { return other.key == r.key }) {
+			requested = append(requested, r)
+			q := r.lookup(f, idOf(object))
 			q.version = checksum(0, object)
 			all = append(all, q)
 		}
@@ -197,19 +196,19 @@ func relationsOf(f *fetch, class string, object []byte, forward, reversed []rela
 }
 
 const (
-	leastSaving  = 200 // requests that asking in reverse has to save
-	reverseTrial = 10  // objects among which a member is looked for, to try it
+	minSaving    = 200 // the requests that a reverse lookup must save
+	reverseTrial = 10  // the objects that are searched for a member, to test a reverse lookup
 )
 
-// cheaperReversed tells that there are far fewer possible members than objects, as with the tags
-// of posts. It is cheaper then to ask for the owners of each member.
+// cheaperReversed reports whether there are far fewer possible members than objects, as with the tags of posts. It is
+// then cheaper to look up the owners of each member.
 func (f *fetch) cheaperReversed(r relation) bool {
 	return !f.survey.cluster && f.schemas[r.target] != nil && !slices.Contains(f.api.Skip, classesPrefix+r.target) &&
-		f.size(r.class)-f.size(r.target) >= leastSaving
+		f.size(r.class)-f.size(r.target) >= minSaving
 }
 
-// reversible tells whether to ask in reverse. The guide shows that query only for roles, so it is
-// tried first: it must not find an invented member, and must find a real one.
+// reversible reports whether to look up a relation in reverse. LeanCloud documents that query only for roles, so it
+// is tested first. It must not find an invented member, and must find a real one.
 func (r relation) reversible(ctx context.Context, f *fetch) (bool, error) {
 	if !f.cheaperReversed(r) || !f.folder.part(f.parts[r.target]).whole() {
 		return false, nil
@@ -233,8 +232,8 @@ func (r relation) reversible(ctx context.Context, f *fetch) (bool, error) {
 	return ok, err
 }
 
-// trialOwners returns some objects to look for a member in. The first known of them had members in
-// the last version of the list.
+// trialOwners returns some objects in which to search for a member. The result known is how many of them, from the
+// start, had members in the last version of the list.
 func (r relation) trialOwners(f *fetch) (ids []string, known int, err error) {
 	enough := errors.New("enough")
 	add := func(id string) error {
@@ -279,5 +278,5 @@ func (r relation) findsMember(ctx context.Context, f *fetch) (bool, error) {
 			return err == nil && len(p.Items) > 0, err
 		}
 	}
-	return known < reverseTrial, nil // or other known members could seem deleted
+	return known < reverseTrial, nil // otherwise other known members could seem deleted
 }

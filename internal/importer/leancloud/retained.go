@@ -20,15 +20,16 @@ func MayRetain(dir string) bool {
 	return d.has(checkpointFile) && (d.readManifest() != nil || m.Loss != nil || m.Expired > 0 || !m.Round.IsZero())
 }
 
-// Retained builds, in the empty directory into, a fetched directory with what dir keeps although the
-// server has lost it. Import that first, adding only, and then dir. It proves no deletion, and each
-// file is dated just before its first loss.
+// Retained builds a fetched directory with the rows that dir keeps although the server has lost them. It writes to
+// the empty directory into. Import the result first, in add-only mode, and then import dir. The result proves no
+// deletion, and each file is dated just before its first loss.
 //
-// With an unconfirmed Loss it has the present lines, and the last undamaged version of those that the
-// loss took. Earlier deletions and edits stand, and no rule or ACL is wider than before the loss.
-// Otherwise it has only the conversations that LeanCloud has
-// expired, with their lists and messages. With neither, or if dir is not a fetched directory, ok is
-// false and into stays empty. Like AsOf, it only reads dir.
+// If there is an unconfirmed Loss, the result has the current lines, and the last undamaged version of the lines that
+// the loss removed. Earlier deletions and edits still apply, and no rule or ACL is wider than before the loss.
+// Otherwise the result has only the conversations that LeanCloud has expired, with their lists and messages.
+//
+// If there is neither, or if dir is not a fetched directory, ok is false and into stays empty. Like AsOf, Retained
+// only reads dir.
 func Retained(dir, into string) (ok bool, err error) {
 	if !MayRetain(dir) {
 		return false, nil
@@ -62,11 +63,11 @@ type retention struct {
 	timeline
 
 	state   *checkpoint
-	loss    *Loss         // nil: only expired conversations are wanted
-	objects *names[int64] // ids and classes of the lost objects, whose lists and contents come with them
+	loss    *Loss         // nil if only expired conversations are wanted
+	objects *names[int64] // IDs and classes of the lost objects, whose lists and contents are retained with them
 	first   time.Time     // just before the first loss
 
-	checkpoints map[int64]*checkpoint // that were read, by their time
+	checkpoints map[int64]*checkpoint // a cache, by time
 }
 
 // assess pins the files, and reports whether anything is retained. It includes a round that was killed
@@ -83,7 +84,7 @@ func (r *retention) assess() (bool, error) {
 	if err := r.pinAll(func(part string) bool { return all || isChat(part) }); err != nil {
 		return false, err
 	}
-	for _, d := range []*folder{r.source, r.folder} { // the source's must be no older than the pinned files
+	for _, d := range []*folder{r.source, r.folder} { // the source's log must be no older than the pinned files
 		if d.log, err = versions.Open(d.path, versions.Disk{}); err != nil {
 			return false, err
 		}

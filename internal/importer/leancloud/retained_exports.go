@@ -19,8 +19,8 @@ import (
 	"github.com/quorate/quorate/internal/importer/leancloud/versions"
 )
 
-// archives returns all exports of a kind that the directory has had, oldest first. One that is
-// still there has an entry without a difference.
+// archives returns all exports of a kind that the directory has ever had, oldest first. An export that still exists
+// has an entry without a difference.
 func (r *retention) archives(kind string) (all []versions.Entry) {
 	for _, e := range r.source.log.Entries() {
 		if e.Tar != "" && e.Old.File != e.New.File && ownArchive.MatchString(e.Old.File) && strings.HasPrefix(e.Old.File, kind) {
@@ -43,8 +43,8 @@ func (r *retention) archives(kind string) (all []versions.Entry) {
 	return all
 }
 
-// mergeData replaces the view's data exports by one with the best version of each of its objects.
-// No single export will do: while an app shrinks, each has the passwords of other users.
+// mergeData replaces the view's data exports with one that has the best version of each of the view's objects. No
+// single export is enough: while an app shrinks, each export has the passwords of different users.
 func (r *retention) mergeData() (err error) {
 	archives := r.archives(dataExport)
 	if len(archives) == 0 {
@@ -67,7 +67,7 @@ func (r *retention) mergeData() (err error) {
 			err = errors.Join(err, eachFile(r.at(e.Old.File), func(name string, content io.Reader) error { return eachObject(name, content, x.offer) }))
 			continue
 		}
-		err = errors.Join(err, r.source.log.Removed(&e, func(member string, line []byte) error { // a later one has the rest
+		err = errors.Join(err, r.source.log.Removed(&e, func(member string, line []byte) error { // a later archive has the other lines
 			return eachObject(path.Base(member), bytes.NewReader(line), x.offer)
 		}))
 	}
@@ -82,11 +82,12 @@ type exportedRows struct {
 	fetched, best *rowStore
 
 	noticed func(class string) time.Time
-	started time.Time // of the export that is being read
+	started time.Time // when the export that is being read was started
 }
 
-// offer is called with the oldest version first. A later one wins only if the app has written it no
-// later than the fetched one, so a hash that the loss has overwritten without a new updatedAt loses.
+// offer considers an exported version of an object. Call it with the oldest version first. A later version wins only
+// if the app wrote it no later than the fetched one. A password hash that the loss has overwritten without a new
+// updatedAt is therefore rejected.
 func (x *exportedRows) offer(class string, line []byte) {
 	object := readRow(line)
 	key := class + "/" + object.ID
@@ -102,7 +103,8 @@ func (x *exportedRows) offer(class string, line []byte) {
 	_ = x.best.put(lostRow{at: at, key: key, line: line}) // close reports errors
 }
 
-// sameTexts compares only texts that both have, since an export has other columns and other forms of values.
+// sameTexts reports whether two objects agree on the string columns that both have. It ignores the rest, since an
+// export has other columns and other encodings of values.
 func sameTexts(a, b row) bool {
 	for column, value := range a.columns {
 		var x, y string
@@ -139,9 +141,9 @@ func (x *exportedRows) write(add func(name string, content []byte)) {
 	flush()
 }
 
-// noticed returns a function that gives the time from which the exports of a class may show the loss, and
-// for any other name that time for the app. An interrupted fetch vouches for no export: it starts them
-// before it reads the classes.
+// noticed returns a function that gives the time from which the exports of a class may show the loss. For any other
+// name, the function gives that time for the whole app. An interrupted fetch says nothing about its exports, because
+// it starts them before it reads the classes.
 func (r *retention) noticed() func(class string) time.Time {
 	points := r.source.points()
 	after := func(since time.Time) time.Time {
@@ -150,7 +152,7 @@ func (r *retention) noticed() func(class string) time.Time {
 			if p.Time.After(since) {
 				next = p.Time
 			} else if !p.Interrupted {
-				if c, err := r.checkpointAt(p.Time); err == nil && c != nil && !c.Manifest.Clock.IsZero() { // or the next fetch has to do
+				if c, err := r.checkpointAt(p.Time); err == nil && c != nil && !c.Manifest.Clock.IsZero() { // otherwise use the time of the next fetch
 					return earliest(next, c.Manifest.Clock.Add(time.Millisecond))
 				}
 				break
@@ -176,14 +178,14 @@ func (r *retention) readRules(archives []versions.Entry) (map[string][]byte, err
 		if e.Length > 0 {
 			err := r.replace(e.Old.File, func(w io.Writer) error { return r.source.log.Restore(w, e.Old, r.path) })
 			if errors.Is(err, versions.ErrDamaged) && i+1 < len(archives) && archives[i+1].Time.Before(noticed("")) {
-				continue // a fetch by a release without history breaks the chain, and the next export will do
+				continue // a release without history has broken the chain, and the next export is good enough
 			} else if err != nil {
 				return nil, err
 			}
 		}
 		err := eachFile(r.at(e.Old.File), func(name string, content io.Reader) (err error) {
 			if rules[name] == nil || e.Time.Before(noticed(classOfRules(name))) {
-				rules[name], err = io.ReadAll(io.LimitReader(content, mostAnswer))
+				rules[name], err = io.ReadAll(io.LimitReader(content, maxResponse))
 			}
 			return err
 		})
@@ -194,14 +196,14 @@ func (r *retention) readRules(archives []versions.Entry) (map[string][]byte, err
 	return rules, nil
 }
 
-// mergeRules replaces the view's schema exports by one.
+// mergeRules replaces the view's schema exports with a single one.
 func (r *retention) mergeRules() error {
 	archives := r.archives(schemaExport)
 	rules, err := r.readRules(archives)
 	if err != nil {
 		return err
 	}
-	classes := map[string]bool{} // one that was dropped and is not retained must not be created
+	classes := map[string]bool{} // a class that was dropped and is not retained must not be created
 	err = r.lines(schemasPart+".jsonl", 0, func(_ int64, line []byte) error {
 		classes[readOwner(line).Class] = true
 		return nil

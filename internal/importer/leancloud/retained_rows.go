@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/internal/objectacl"
 )
 
-// heldSince returns the last fetch at which a part was intact, and whether all that it has lost since is held.
+// heldSince returns the last fetch at which a part was intact, and whether everything that the part has lost since is
+// retained.
 func (r *retention) heldSince(part string) (_ time.Time, held bool) {
 	switch before := r.state.Tallies[part].Before; {
 	case r.loss == nil:
@@ -23,7 +24,7 @@ func (r *retention) heldSince(part string) (_ time.Time, held bool) {
 	}
 }
 
-// retains decides whether a lost line comes back. One that was lost on an ordinary day does not.
+// retains reports whether a lost line is restored. A line that was lost on an ordinary day is not.
 func (r *retention) retains(part string, row lostRow) bool {
 	if row.kind == expired && (part == conversationsPart || part == installationsPart) {
 		return true
@@ -34,7 +35,7 @@ func (r *retention) retains(part string, row lostRow) bool {
 	return (part != messagesPart || row.kind == loss.Deleted) && r.dependsOnLost(part, row.line, row.at)
 }
 
-// noteObject records a retained object, which was intact until a time in ms since 1970.
+// noteObject records a retained object, and the time until which it was intact, in Unix milliseconds.
 func (r *retention) noteObject(part, id string, intact int64) {
 	if isClass(part) && id != "" {
 		r.objects.set(id, intact)
@@ -62,16 +63,16 @@ func (r *retention) dependsOnLost(part string, line []byte, lostAt int64) bool {
 	})
 }
 
-// intactPart is a part as it was before the loss. The file of lost rows cannot supply that: it has a
-// row's version from before an ordinary edit if that looked like damage, and none if an ACL has widened.
+// intactPart is a part as it was before the loss. The file of lost rows cannot supply that. It has a row's version
+// from before an ordinary edit if that edit looked like damage, and no version at all if only an ACL has widened.
 type intactPart struct {
-	complete time.Time // of its snapshot
+	complete time.Time // the time up to which its snapshot is complete
 	changed  *rowStore // the objects or messages that have changed since
-	hasACLs  bool      // the server still returns them
+	hasACLs  bool      // the server still returns ACLs
 }
 
-// readIntact leaves out what a damaged history cannot restore, so that the lost rows still arrive.
-// The caller closes changed, also after an error.
+// readIntact reads a part as it was before the loss. It skips what a damaged history cannot restore, so that the lost
+// rows are still imported. The caller must close the field changed, even after an error.
 func (r *retention) readIntact(part string) (*intactPart, error) {
 	p := &intactPart{changed: newRowStore(r.path), hasACLs: isClass(part) && !r.manifest.Parts[part].NoACL}
 	since, _ := r.heldSince(part)
@@ -85,7 +86,7 @@ func (r *retention) readIntact(part string) (*intactPart, error) {
 	return p, unlessDamaged(err)
 }
 
-// checkpointAt returns that of the fetch which began at a time, or nil.
+// checkpointAt returns the checkpoint of the fetch that began at a time, or nil.
 func (r *retention) checkpointAt(at time.Time) (c *checkpoint, err error) {
 	c, ok := r.checkpoints[at.UnixMilli()]
 	if ok {

@@ -15,15 +15,15 @@ import (
 // lostRow is a version of a line that the server no longer has.
 type lostRow struct {
 	kind loss.Kind
-	at   int64 // ms since 1970: the fetch that last found it changed
+	at   int64 // the time of the fetch that last found it changed, in Unix milliseconds
 	key  string
-	line []byte // nil: there is no such row
+	line []byte // nil if there is no such row
 }
 
-// expired is the kind of a row that LeanCloud has removed by age, or with a conversation of that kind.
+// expired is the kind of a row that LeanCloud has removed for inactivity, or that belongs to such a conversation.
 const expired loss.Kind = -1
 
-// encode returns a line with four fields between tabs.
+// encode returns a line with four tab-separated fields.
 func (r lostRow) encode() []byte {
 	return fmt.Appendf(nil, "%d\t%d\t%q\t%s\n", r.kind, r.at, r.key, r.line)
 }
@@ -51,7 +51,7 @@ type rowStore struct {
 	file    *os.File
 	out     *bufio.Writer
 	in      *bufio.Reader
-	offsets *names[int64] // negative: removed
+	offsets *names[int64] // negative for a removed row
 	size    int64
 	err     error
 }
@@ -59,7 +59,7 @@ type rowStore struct {
 func newRowStore(dir string) *rowStore {
 	s := &rowStore{offsets: newNames[int64](), in: bufio.NewReaderSize(nil, 1<<10)}
 	if s.file, s.err = os.CreateTemp(dir, "rows-*.part"); s.err == nil {
-		s.out, s.err = bufio.NewWriter(s.file), os.Remove(s.file.Name()) // it lives until it is closed
+		s.out, s.err = bufio.NewWriter(s.file), os.Remove(s.file.Name()) // the open file stays usable until it is closed
 	}
 	return s
 }

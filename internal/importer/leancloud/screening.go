@@ -14,8 +14,9 @@ import (
 // errUnscreened refuses a part for which a cluster has given no verdicts. See package portable.
 var errUnscreened = &refusal{status: incomplete, text: "the cluster does not say what is private, so this is left out: upgrade all its nodes to 0.6.0 or later"}
 
-// markCluster gives a cluster's new directory the format that earlier releases neither import nor add to.
-// One that they have filled keeps its format, and so the import's warning, until all of it is screened.
+// markCluster gives a new directory from a cluster a format that earlier releases neither import nor add to. A
+// directory that those releases have filled keeps its format, and so the import's warning, until all of it is
+// screened.
 func (d *folder) markCluster() {
 	if m := &d.manifest; m.Origin == fromCluster {
 		if m.Never = portable.Never(); !d.has(messagesFile) && !d.has(classesPrefix) {
@@ -56,7 +57,7 @@ func (f *fetch) ofCluster() bool {
 	return f.api.cluster.Load() || f.folder.manifest.Origin == fromCluster
 }
 
-// verdicts returns one for each item of a page. All of LeanCloud's items are kept.
+// verdicts returns a verdict for each item of a page. All items from LeanCloud are kept.
 func (f *fetch) verdicts(p *page) ([]portable.Verdict, error) {
 	switch {
 	case len(p.Screening.Verdicts) == len(p.Items):
@@ -100,12 +101,12 @@ func (m *Manifest) setLeftOut(part string, counts map[string]int64) {
 	if len(m.LeftOut[part])+len(counts) == 0 {
 		return
 	}
-	all := map[string]map[string]int64{} // a checkpoint may share the old one
+	all := map[string]map[string]int64{} // a checkpoint may share the old map
 	maps.Copy(all, m.LeftOut)
 	all[part], m.LeftOut = counts, all
 }
 
-// screen returns the objects of a page, from an index on, that may be kept. It counts the others.
+// screen returns the objects of a page that may be kept, starting at an index. It counts the others.
 func (c *class) screen(p *page, from int) ([]json.RawMessage, error) {
 	if c.class != conversations && c.class != userClass {
 		return p.Items[from:], nil
@@ -115,10 +116,10 @@ func (c *class) screen(p *page, from int) ([]json.RawMessage, error) {
 		return nil, err
 	}
 	kept := passed(p.Items[from:], verdicts[from:])
-	c.place.Withheld += int64(len(p.Items) - from - len(kept))
-	c.place.LeftOut = counted(c.place.LeftOut, verdicts[from:])
+	c.position.Withheld += int64(len(p.Items) - from - len(kept))
+	c.position.LeftOut = counted(c.position.LeftOut, verdicts[from:])
 	c.folder.update(func(m *Manifest) {
-		if m.setLeftOut(c.name, c.place.LeftOut); len(kept) > 0 {
+		if m.setLeftOut(c.name, c.position.LeftOut); len(kept) > 0 {
 			m.Needs = slices.Compact(slices.Sorted(slices.Values(slices.Concat(m.Needs, p.Screening.Needs))))
 		}
 	})
@@ -137,8 +138,8 @@ func (l paged) screen(f *fetch, p *page) ([]json.RawMessage, error) {
 	return passed(p.Items, verdicts), f.folder.recordVerdicts(withheld.Client, verdicts, func(i int) string { return readListItem(p.Items[i]).client() })
 }
 
-// countMessages counts each message once, although pages overlap. It ignores a page that begins after
-// a time that the count has not reached, as new messages do while the history is being read again.
+// countMessages counts each message once, although pages overlap. It ignores a page that begins after the time that
+// the count has reached. Pages of new messages do that while the history is being reread.
 func (m *Manifest) countMessages(after int64, read []message, verdicts []portable.Verdict) {
 	position := func(at int64, id string) string { return fmt.Sprintf("%016d %s", at, id) }
 	from := slices.IndexFunc(read, func(one message) bool { return position(one.Time, one.ID) > m.Counted })
@@ -149,7 +150,7 @@ func (m *Manifest) countMessages(after int64, read []message, verdicts []portabl
 	m.Counted = position(read[len(read)-1].Time, read[len(read)-1].ID)
 }
 
-// recountMessages precedes a reading of the whole history.
+// recountMessages resets the count. Call it before the whole history is read.
 func (m *Manifest) recountMessages() {
 	m.Counted = ""
 	m.setLeftOut(messagesPart, nil)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// maxSkew is how far the local clock may be off before it is corrected. The Date header has only
-// whole seconds, so a good local clock is more exact.
+// maxSkew is how far the local clock may be off before it is corrected. The Date header has only whole seconds, so a
+// good local clock is more precise.
 const maxSkew = 2 * time.Second
 
 // observeClock compares the local clock with the Date of a response. A corrected time is never

@@ -10,19 +10,19 @@ type Snapshot struct {
 	// Taken is when the latest read for the file began. It grows with each version of the file.
 	Taken time.Time `json:"taken"`
 
-	// Complete is set if the file has every row that existed from that time until it was read. A
-	// row that is older and is not in the file has been deleted. Zero: the file proves no deletion.
+	// Complete is set if the file has every row that existed from that time until the file was read. An older row
+	// that is not in the file has been deleted. If Complete is zero, the file proves no deletion.
 	Complete time.Time `json:"complete,omitzero"`
 
-	// Inherited takes the place of Complete if the server has left out rows, and the file has taken them
-	// over from a complete one. It still proves the deletions before that time.
+	// Inherited replaces Complete if the server has left out rows, and the file has inherited them from a complete
+	// file. The file still proves the deletions before that time.
 	Inherited time.Time `json:"inherited,omitzero"`
 
-	// Retained takes the place of Complete in a result of [Retained]. It deletes nothing, and only
-	// keeps older sources from creating the rows that the file lacks.
+	// Retained replaces Complete in a result of [Retained]. It deletes nothing, and only prevents older sources from
+	// creating the rows that the file lacks.
 	Retained time.Time `json:"retained,omitzero"`
 
-	// Later is set in a result of [AsOf]: when the lines of the part's [LaterFile] were taken.
+	// Later is when the lines of the part's [LaterFile] were fetched. It is set only in a result of [AsOf].
 	Later time.Time `json:"later,omitzero"`
 }
 

@@ -13,27 +13,27 @@ import (
 	"strings"
 )
 
-// survey is what a few requests at the start find out about the app. The user learns from it
-// what cannot be fetched while there is still time to change that.
+// survey holds what a few requests at the start of a run find out about the app. It tells the user what cannot be
+// fetched while there is still time to fix that.
 type survey struct {
 	cluster     bool              // the server is a Quorate cluster
 	acls        bool              // queries return ACLs
 	noMessaging bool              // messaging is switched off, and there are no conversations
-	fileDomain  string            // what the server puts before the key of a hosted file
-	newest      json.RawMessage   // message
-	samples     map[string]sample // of the classes that are still to be fetched
+	fileDomain  string            // the prefix that the server puts before the key of a hosted file
+	newest      json.RawMessage   // the newest message
+	samples     map[string]sample // for the classes that are still to be fetched
 }
 
 // sample is the result of one query of a class.
 type sample struct {
-	count  int64           // 0 also if the server has not counted
+	count  int64           // also 0 if the server has not counted
 	empty  bool            // the class has no objects
-	newest json.RawMessage // object
+	newest json.RawMessage // the newest object
 	probe  string          // see Part.Probe; only in Follow, and if the server has counted
 	err    error
 }
 
-const mostFront = 1 << 10 // bytes of a cluster's front page
+const maxFront = 1 << 10 // bytes of a cluster's front page
 
 // isCluster reads the front page of the server. That request has no keys, so it costs no quota.
 func (f *fetch) isCluster(ctx context.Context) bool {
@@ -42,30 +42,30 @@ func (f *fetch) isCluster(ctx context.Context) bool {
 		return false
 	}
 	client := *f.api.http
-	client.Timeout = answerTime
+	client.Timeout = responseTimeout
 	for try := 1; try <= probeTries; try++ {
-		answer, err := client.Do(r)
+		response, err := client.Do(r)
 		if err != nil {
-			continue // the first request of the API reports it
+			continue // the first API request reports the error
 		}
-		body, err := io.ReadAll(io.LimitReader(answer.Body, mostFront))
-		_ = answer.Body.Close() // only read
-		failure := refused("/", answer, nil)
-		if err == nil && (answer.StatusCode == http.StatusOK || !failure.again()) {
+		body, err := io.ReadAll(io.LimitReader(response.Body, maxFront))
+		_ = response.Body.Close() // only read
+		failure := refused("/", response, nil)
+		if err == nil && (response.StatusCode == http.StatusOK || !failure.again()) {
 			var front struct {
 				Service string `json:"service"`
 			}
 			return json.Unmarshal(body, &front) == nil && front.Service == "quorate"
 		}
-		if f.api.sleep(ctx, f.api.pauseAfter(failure, try)) != nil {
+		if f.api.sleep(ctx, f.api.backoffAfter(failure, try)) != nil {
 			break
 		}
 	}
 	return false
 }
 
-// findClasses asks which classes there are. It is the first request: with a wrong key or an
-// archived app nothing begins.
+// findClasses lists the app's classes. It is the first API request, so nothing begins if the key is wrong or the app
+// is archived.
 func (f *fetch) findClasses(ctx context.Context) error {
 	f.schemas, f.unnamed = nil, nil
 	err := f.api.do(ctx, request{path: "/1.1/schemas", essential: true}, &f.schemas)
@@ -91,8 +91,8 @@ func (f *fetch) checkKeys(ctx context.Context) error {
 	return err
 }
 
-// nameParts lists the classes in the order in which they are fetched, and names their parts.
-// Classes of earlier runs stay in the list, so that the report tells what became of them.
+// nameParts lists the classes in the order in which they are fetched, and names their parts. Classes of earlier runs
+// stay in the list, so that the report shows what happened to them.
 func (f *fetch) nameParts() {
 	first := []string{userClass, roleClass, fileClass, conversations}
 	names := slices.Concat(first, []string{memberInfos, "_SysMessage", "_Installation"}, f.api.Classes, slices.Collect(maps.Keys(f.schemas)))
@@ -111,7 +111,7 @@ func (f *fetch) nameParts() {
 		}
 		f.parts[name] = classesPrefix + name
 		if taken[strings.ToLower(name)] {
-			f.parts[name] += fmt.Sprintf("~%x", name) // some disks take Post and post for one name
+			f.parts[name] += fmt.Sprintf("~%x", name) // some file systems are case-insensitive
 		}
 		taken[strings.ToLower(name)] = true
 		if !slices.Contains(first, name) {
@@ -125,7 +125,7 @@ func (f *fetch) nameParts() {
 	}
 }
 
-// preflight fills the survey, and says what is wrong.
+// preflight fills in the survey, and warns about problems.
 func (f *fetch) preflight(ctx context.Context) error {
 	f.survey = survey{cluster: f.survey.cluster, acls: f.survey.cluster || f.folder.manifest.ACLs, samples: map[string]sample{}}
 	objects, err := f.sampleClasses(ctx)
@@ -153,7 +153,7 @@ func (f *fetch) sampleClasses(ctx context.Context) (objects bool, err error) {
 		return slices.Contains(f.api.Skip, classesPrefix+class) || p.State == Complete && f.following == nil
 	})
 	samples := make([]sample, len(open))
-	err = f.together(ctx, len(open), func(ctx context.Context, i int) error {
+	err = f.forEach(ctx, len(open), func(ctx context.Context, i int) error {
 		samples[i] = f.sample(ctx, open[i])
 		return nil
 	})
@@ -204,7 +204,7 @@ func (f *fetch) sample(ctx context.Context, class string) sample {
 	return s
 }
 
-// probeMessaging tries the history.
+// probeMessaging checks whether the message history can be read.
 func (f *fetch) probeMessaging(ctx context.Context) {
 	chats := f.survey.samples[conversations]
 	if !slices.Contains(f.api.Skip, messagesPart) {
@@ -221,7 +221,7 @@ func (f *fetch) probeMessaging(ctx context.Context) {
 	}
 }
 
-// probeLists tries the lists that today's guide no longer has.
+// probeLists checks the lists that LeanCloud no longer documents.
 func (f *fetch) probeLists(ctx context.Context) {
 	c := readConversation(f.survey.samples[conversations].newest)
 	if c.ID == "" || c.Service || f.survey.cluster {
@@ -237,7 +237,7 @@ func (f *fetch) probeLists(ctx context.Context) {
 	}
 }
 
-// warn says that something is refused for a reason that the user may be able to remove.
+// warn prints a warning if something is refused for a reason that the user may be able to fix.
 func (f *fetch) warn(what string, err error) {
 	if r := refusalOf(err); r != nil && !r.again() && !r.gone() && !r.unserved() {
 		f.api.Say("WARNING: %s cannot be read: %v", what, r)

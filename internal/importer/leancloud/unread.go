@@ -9,19 +9,19 @@ import (
 
 const unreadPart = "lists/unread"
 
-// manyChats is the number of conversations from which a user's total is asked for first. A total
-// of 0 saves all other requests, and any other total wastes one.
+// manyChats is the number of conversations from which a user's total unread count is requested first. A total of 0
+// saves all other requests, and any other total wastes one.
 const manyChats = 3
 
-// unreadCounts asks how much each member has not read of each conversation.
+// unreadCounts looks up each member's unread count in each conversation.
 type unreadCounts struct {
 	f      *fetch
 	spoken *names[bool]  // conversations in messages.jsonl; nil until one without lm needs it
-	chats  *names[int]   // by user: in how many conversations with messages they are
+	chats  *names[int]   // by user: the number of their conversations that have messages
 	totals *names[int64] // by user: unread messages in all conversations
 }
 
-func unread(_ context.Context, f *fetch) (questions, error) {
+func unread(_ context.Context, f *fetch) (lookups, error) {
 	u := &unreadCounts{f: f, chats: newNames[int](), totals: newNames[int64]()}
 	err := f.folder.lines(conversationsPart+".jsonl", 0, func(_ int64, line []byte) error {
 		c := readConversation(line)
@@ -36,20 +36,20 @@ func unread(_ context.Context, f *fetch) (questions, error) {
 		}
 		return nil
 	})
-	return f.folder.about(conversationsPart, func(line []byte) (all []question) {
+	return f.folder.about(conversationsPart, func(line []byte) (all []lookup) {
 		c := readConversation(line)
 		for _, client := range u.readers(c) {
 			of := owner{Conversation: c.ID, Client: client}
-			all = append(all, question{
+			all = append(all, lookup{
 				key: of.key(), group: "unread-count", version: checksum(0, c.Last),
-				ask: func(ctx context.Context, _ *cursor) answer { return u.ask(ctx, of) },
+				perform: func(ctx context.Context, _ *cursor) response { return u.perform(ctx, of) },
 			})
 		}
 		return all
 	}), err
 }
 
-// readMessages notes which conversations have messages. Either conv-id or to names it.
+// readMessages records which conversations have messages. Either conv-id or to names the conversation.
 func (u *unreadCounts) readMessages() error {
 	u.spoken = newNames[bool]()
 	return u.f.folder.lines(messagesFile, 0, func(_ int64, line []byte) error {
@@ -60,7 +60,7 @@ func (u *unreadCounts) readMessages() error {
 	})
 }
 
-// readers are the members who may have unread messages: none, if there never was a message.
+// readers returns the members who may have unread messages. There are none if the conversation never had a message.
 func (u *unreadCounts) readers(c *conversation) []string {
 	if c.Last == nil && len(c.Members) > 0 && u.f.folder.part(messagesPart).State == Complete {
 		if _, spoken := u.spoken.get(c.ID); !spoken {
@@ -70,7 +70,7 @@ func (u *unreadCounts) readers(c *conversation) []string {
 	return c.Members
 }
 
-func (u *unreadCounts) ask(ctx context.Context, of owner) (a answer) {
+func (u *unreadCounts) perform(ctx context.Context, of owner) (a response) {
 	if chats, _ := u.chats.get(of.Client); chats >= manyChats {
 		total, known := u.totals.get(of.Client)
 		if !known {
@@ -89,7 +89,7 @@ func (u *unreadCounts) ask(ctx context.Context, of owner) (a answer) {
 	return a
 }
 
-func (u *unreadCounts) count(ctx context.Context, client string, query url.Values, a *answer) int64 {
+func (u *unreadCounts) count(ctx context.Context, client string, query url.Values, a *response) int64 {
 	var counted struct {
 		Count int64 `json:"count"`
 	}

@@ -37,13 +37,14 @@ func newView(source *folder, into string) (*view, error) {
 	return v, nil
 }
 
-// hardLink reports whether it could share a file with the source. Messages are appended in place.
+// hardLink tries to share a file with the source, and reports whether it could. It never shares the messages, because
+// they are appended in place.
 func (v *view) hardLink(name string) bool {
 	from, err := filepath.EvalSymlinks(v.source.at(name))
 	return err == nil && name != messagesFile && os.MkdirAll(filepath.Dir(v.at(name)), 0o700) == nil && os.Link(from, v.at(name)) == nil
 }
 
-// pinAll takes the present files of some parts. Across file systems they are copied, because a
+// pinAll adds the current files of the wanted parts to the view. Across file systems it copies them, because a
 // symbolic link would follow a running fetch.
 func (v *view) pinAll(wanted func(part string) bool) error {
 	files, err := v.source.dataFiles()
@@ -70,7 +71,7 @@ func (v *view) writeLines(name string, fill func(write func(line []byte)) error)
 	})
 }
 
-// share links a file or directory that fetches leave alone.
+// share links a file or directory that fetches never change.
 func (v *view) share(from, to string) error {
 	from, err := filepath.EvalSymlinks(v.source.at(from))
 	if err == nil {
@@ -85,7 +86,8 @@ func (v *view) share(from, to string) error {
 	return v.copyFrom(from, to)
 }
 
-// addAttachments links what has no versions: uploads, the baseline, the withheld rows, and exports that a person has added.
+// addAttachments links the unversioned files: uploads, the baseline, the withheld rows, and exports that the user has
+// added.
 func (v *view) addAttachments() error {
 	others, _ := fs.Glob(os.DirFS(v.source.path), exportDir+"*") // the pattern is valid
 	for _, name := range append(others, BaselineDir, earlierDir+"export", withheld.File) {

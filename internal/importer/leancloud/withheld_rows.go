@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/internal/portable"
 )
 
-// recordVerdicts must precede the change of any file by the verdicts' page. It skips rows with an empty id.
+// recordVerdicts records which rows a cluster withholds. Call it before the verdicts' page changes any file. It skips
+// rows with an empty ID.
 func (d *folder) recordVerdicts(kind string, verdicts []portable.Verdict, idAt func(i int) string) error {
 	if d.manifest.Origin != fromCluster {
 		return nil
@@ -30,7 +31,8 @@ func (d *folder) recordVerdicts(kind string, verdicts []portable.Verdict, idAt f
 	})
 }
 
-// recordMessages records a withheld message only if the file has it: most of an app's may be withheld.
+// recordMessages records a withheld message only if the file has it, because most of an app's messages may be
+// withheld.
 func (d *folder) recordMessages(read []message, verdicts []portable.Verdict, stored *names[uint64]) error {
 	return d.recordVerdicts(withheld.Message, verdicts, func(i int) string {
 		if _, ok := stored.get(read[i].key()); !ok && verdicts[i].Withheld != "" {
@@ -49,7 +51,7 @@ type listItem struct {
 }
 
 func readListItem(text []byte) (item listItem) {
-	_ = json.Unmarshal(text, &item) // or it names none
+	_ = json.Unmarshal(text, &item) // on an error, it names nothing
 	return item
 }
 

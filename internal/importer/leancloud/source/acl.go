@@ -18,8 +18,8 @@ type acl map[string]rights
 // storedACLColumns are the copies of the ACL that the database keeps for its queries.
 var storedACLColumns = []string{"_r", "_w", "_rperm", "_wperm", "_acl"} //nolint:gochecknoglobals // a table
 
-// mergeACL replaces the database's copies of the ACL by the column ACL. Where they disagree, the
-// row grants only what all of them grant. A row that has none of them gets no ACL.
+// mergeACL replaces the database's copies of the ACL with the column ACL. If the copies disagree, the row grants only
+// what all of them grant. A row without any copy gets no ACL.
 func mergeACL(r *row, l *Line) error {
 	if !slices.ContainsFunc(storedACLColumns, r.has) {
 		return nil
@@ -109,7 +109,7 @@ func aclOfLists(readers, writers []string) acl {
 	return a
 }
 
-// complete takes the right whose list is missing from another form of the ACL.
+// complete copies a right from another form of the ACL, if the list for that right is missing.
 func (a acl) complete(other acl, hasReaders, hasWriters bool) {
 	for who, granted := range other {
 		a[who] = rights{Read: a[who].Read || !hasReaders && granted.Read, Write: a[who].Write || !hasWriters && granted.Write}

@@ -18,14 +18,14 @@ import (
 )
 
 const (
-	shortest  = 5        // bytes of a document: its length and its end
-	longest   = 48 << 20 // what databases take in one piece, with room
-	mostDepth = 100      // of documents in each other, as databases have it
+	minDocument = 5        // bytes of an empty document: its length and its terminator
+	longest     = 48 << 20 // bytes; the largest document that databases accept, with a margin
+	maxDepth    = 100      // the nesting limit of databases
 )
 
 var errBSON = errors.New("it is not BSON")
 
-// documents reads the objects of a dump.
+// documents reads the objects of a BSON dump.
 func documents(r io.Reader, visit func(*Line) error) error {
 	l := &Line{}
 	var document []byte
@@ -40,7 +40,7 @@ func documents(r io.Reader, visit func(*Line) error) error {
 		l.Text, l.Err = l.Text[:0], nil
 		n := int64(binary.LittleEndian.Uint32(size[:]))
 		switch {
-		case n < shortest || n > longest:
+		case n < minDocument || n > longest:
 			return visit(&Line{Number: l.Number, Err: fmt.Errorf("%w, and what follows cannot be found", errBSON)})
 		case n > maxRow:
 			l.Err = errLong
@@ -77,18 +77,18 @@ func fromExtendedJSON(l *Line) ([]byte, error) {
 	return bsonRow(document, l)
 }
 
-// bsonWriter writes BSON values as JSON. A value that JSON cannot hold gets a warning and not an
-// error, since nobody can correct a backup by hand.
+// bsonWriter writes BSON values as JSON. A value that JSON cannot represent causes a warning instead of an error,
+// since nobody can correct a backup by hand.
 type bsonWriter struct {
 	out    []byte
 	line   *Line
 	column string
 }
 
-// bsonRow returns a document as a JSON object. The converter does what needs a schema.
+// bsonRow returns a document as a JSON object. Conversions that need a schema are left to the converter.
 func bsonRow(document bson.Raw, l *Line) (_ []byte, err error) {
 	defer func() {
-		if damage := recover(); damage != nil { // the library panics over lengths that are negative, or overflow
+		if damage := recover(); damage != nil { // the library panics on negative or overflowing lengths
 			err = fmt.Errorf("%w: %v", errBSON, damage)
 		}
 	}()
@@ -135,8 +135,8 @@ func (w *bsonWriter) text(text string) {
 }
 
 func (w *bsonWriter) value(v bson.RawValue, depth int) error {
-	if depth > mostDepth {
-		return fmt.Errorf("its %.100q is nested more than %d levels deep", w.column, mostDepth)
+	if depth > maxDepth {
+		return fmt.Errorf("its %.100q is nested more than %d levels deep", w.column, maxDepth)
 	}
 	switch v.Type {
 	case bson.TypeEmbeddedDocument:
@@ -152,7 +152,7 @@ func (w *bsonWriter) value(v bson.RawValue, depth int) error {
 	case bson.TypeInt32, bson.TypeInt64:
 		w.out = strconv.AppendInt(w.out, v.AsInt64(), 10)
 	case bson.TypeDouble:
-		text, _ := json.Marshal(v.Double()) // none for NaN and infinity
+		text, _ := json.Marshal(v.Double()) // empty for NaN and infinity
 		w.number(text)
 	case bson.TypeDecimal128:
 		w.number([]byte(v.Decimal128().String()))
@@ -218,7 +218,7 @@ func (w *bsonWriter) array(a bson.RawArray, depth int) error {
 	return nil
 }
 
-// document writes a document inside another one. A DBRef is a pointer.
+// document writes a nested document. It converts a DBRef to a pointer.
 func (w *bsonWriter) document(document bson.Raw, depth int) error {
 	start := len(w.out)
 	if err := w.members(document, depth); err != nil || !bytes.HasPrefix(w.out[start:], []byte(`{"$`)) {

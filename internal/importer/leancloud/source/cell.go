@@ -15,7 +15,8 @@ var (
 	plainID     = regexp.MustCompile(`^[\w:=-]+$`)
 	plainNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d+)?$`)
 
-	// rounded is how a spreadsheet saves a long run of digits, such as a phone number.
+	// rounded matches a long run of digits, such as a phone number, that a spreadsheet has saved in scientific
+	// notation.
 	rounded = regexp.MustCompile(`^-?\d([.,]\d+)?E\+\d+$`)
 
 	commaGroups  = regexp.MustCompile(`^-?[1-9]\d{0,2}((,\d{3}){2,}|(,\d{3})+\.\d+)$`)
@@ -110,8 +111,8 @@ func boolean(cell string) (json.RawMessage, error) {
 	return nil, errors.New("is neither true nor false")
 }
 
-// number keeps all digits. It reads separators of thousands and a decimal comma where only one
-// reading is possible.
+// number converts a number without losing digits. It accepts thousands separators and a decimal comma if they are
+// unambiguous.
 func (t *table) number(name, cell string, l *Line) (json.RawMessage, error) {
 	text := strings.NewReplacer("\u00a0", "", "\u202f", "", "\u2212", "-").Replace(strings.TrimPrefix(cell, "+"))
 	switch {
@@ -140,8 +141,8 @@ func (t *table) number(name, cell string, l *Line) (json.RawMessage, error) {
 
 var errNoNumber = errors.New("is not a number: write only digits, a sign and a decimal point")
 
-// guessType returns the type that a cell looks like. Digits that a float cannot hold, or with
-// leading zeros, are more likely an id.
+// guessType returns the type that a cell looks like. Digits that a float cannot hold, or that have leading zeros, are
+// treated as a string, because they are probably an ID.
 func guessType(cell string) string {
 	const exactDigits = 15
 	_, notDate := time.Parse(time.RFC3339, cell)

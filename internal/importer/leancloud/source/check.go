@@ -13,15 +13,15 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// checkJSON finds what a decoder would change without a word in a valid JSON text: a key that
-// an object has twice with different values, a number that no float holds, and half of a
-// surrogate pair. The last is only reported, since JavaScript writes one when it cuts an emoji.
+// checkJSON finds what a decoder would silently change in valid JSON. A duplicate key with different values is an
+// error, and so is a number that no float can hold. A lone surrogate is only reported, since JavaScript writes one
+// when it cuts an emoji in half.
 func checkJSON(text []byte) (loneSurrogate bool, err error) {
 	if err := jsontext.CheckNumbers(text); err != nil {
 		return false, err
 	}
-	keys := make(map[uint64]int, 32) // by a hash of the object and the key: where the value begins
-	var open []int                   // where the enclosing objects begin
+	keys := make(map[uint64]int, 32) // the offset of each value, by a hash of its object and key
+	var open []int                   // the offsets of the enclosing objects
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
 		case '{':
@@ -92,6 +92,6 @@ func unquote(value []byte) (text string) {
 }
 
 func quote(text string) json.RawMessage {
-	quoted, _ := json.Marshal(text) // a string has no error
+	quoted, _ := json.Marshal(text) // encoding a string never fails
 	return quoted
 }

@@ -9,19 +9,19 @@ import (
 	"strings"
 )
 
-// csvReader reads the records of RFC 4180. It stands in for encoding/csv, which takes unbounded
-// memory after a quote that is never closed, changes CRLF inside a value to LF, and does not
-// know the lone CR of spreadsheets on a Mac.
+// csvReader reads RFC 4180 records. It replaces encoding/csv, which has three problems. It uses unbounded memory
+// after an unclosed quote, changes CRLF inside a value to LF, and does not accept the lone CR that spreadsheets on a
+// Mac write.
 type csvReader struct {
 	r         *bufio.Reader
 	delimiter byte
 	padded    bool  // a space follows each delimiter, and is not part of the value
-	lines     int64 // that have ended
+	lines     int64 // complete lines read so far
 }
 
 // record is one row of a table.
 type record struct {
-	line  int64 // on which it begins
+	line  int64 // the line on which it begins
 	cells []string
 	err   error
 }
@@ -53,12 +53,12 @@ func (c *csvReader) next() (*record, error) {
 			}
 		}
 		if rec.err != nil || slices.ContainsFunc(rec.cells, func(cell string) bool { return strings.Trim(cell, " \t\x1a") != "" }) {
-			return rec, nil //nolint:nilerr // the record's error is not the reader's
+			return rec, nil //nolint:nilerr // the error belongs to the record, not to the reader
 		}
 	}
 }
 
-// cell reads a cell, of which it keeps little more than room bytes.
+// cell reads a cell. It keeps only about room bytes of it.
 func (c *csvReader) cell(rec *record, room int) (text []byte, last bool, err error) {
 	quoted := false
 	for {
@@ -112,7 +112,7 @@ func (c *csvReader) quoted(rec *record, room int) (text []byte, err error) {
 
 // skip consumes the next byte if it is b.
 func (c *csvReader) skip(b byte) bool {
-	next, _ := c.r.Peek(1) // an error comes again
+	next, _ := c.r.Peek(1) // the next read returns any error again
 	if len(next) == 0 || next[0] != b {
 		return false
 	}
@@ -120,10 +120,10 @@ func (c *csvReader) skip(b byte) bool {
 	return true
 }
 
-// maxTitleRows is how many records may stand above the header.
+// maxTitleRows is how many records may precede the header.
 const maxTitleRows = 20
 
-// findDelimiter returns the delimiter under which the beginning of a text has a header.
+// findDelimiter returns the delimiter with which the start of a text has a header row.
 func findDelimiter(head []byte) (delimiter byte, found bool) {
 	for _, delimiter := range []byte(",;\t|") {
 		c := &csvReader{r: bufio.NewReader(bytes.NewReader(head)), delimiter: delimiter}

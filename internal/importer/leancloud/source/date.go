@@ -27,7 +27,7 @@ var (
 	zoneOffset = regexp.MustCompile(`(?i)^(?:UTC|GMT)?([+-])(\d\d?)(?::?([0-5]\d))?$`)
 )
 
-// ParseTimeZone reads a name such as Asia/Shanghai, or an offset such as +08:00.
+// ParseTimeZone parses a name such as Asia/Shanghai, or an offset such as +08:00.
 func ParseTimeZone(name string) (*time.Location, error) {
 	if zone := fixedZone(name); zone != nil {
 		return zone, nil
@@ -60,8 +60,8 @@ func fixedZone(text string) *time.Location {
 	return time.FixedZone(text, seconds)
 }
 
-// parseTime reads a time as programs and spreadsheets write it. Zone, which may be nil, is for
-// one that names none. Unit is set if the text was a number.
+// parseTime parses a time in the formats that programs and spreadsheets write. The parameter zone applies to a time
+// without one, and may be nil. The result unit is set if the text was a number.
 func parseTime(text string, zone *time.Location) (t time.Time, unit string, err error) {
 	text = strings.TrimSpace(text)
 	if t, err = time.Parse(time.RFC3339, text); err != nil {

@@ -15,22 +15,22 @@ import (
 
 // File is a file in a source.
 type File struct {
-	Name string // in its source; a source that is one file has none
-	Part string // what it has, as leancloud fetch names it: "messages", "lists/muted", "classes/_User", "files/ID.png"
-	Size int64  // bytes, as it is stored
+	Name string // the path in its source; empty if the source is a single file
+	Part string // its part, as "leancloud fetch" names it: "messages", "lists/muted", "classes/_User", "files/ID.png"
+	Size int64  // the stored size in bytes
 
 	ByKey bool // it is an upload that was saved under its key
 
 	source   *Source
 	entry    *Entry
 	modified time.Time
-	budget   *budget       // shared by all that is unpacked from one file on disk
-	stored   counter       // the file as it is
-	text     *bufio.Reader // without its compression, once it was looked at
+	budget   *budget       // shared by everything that is unpacked from one file on disk
+	stored   counter       // the raw bytes
+	text     *bufio.Reader // the decompressed bytes; nil until the file is opened
 	openErr  error         // why there is no text
 	gzipped  bool
 
-	walineClass string // of a table in Waline's export
+	walineClass string // set for a table in Waline's export
 }
 
 // Entry says what the file holds. It is nil for an upload.
@@ -39,7 +39,7 @@ func (f *File) Entry() *Entry { return f.entry }
 // Manifest returns the manifest of the file's source, or nil.
 func (f *File) Manifest() *leancloud.Manifest { return f.source.Manifest }
 
-// counter tells how far a file was read.
+// counter counts the bytes that are read from a file.
 type counter struct {
 	io.Reader
 
@@ -52,7 +52,7 @@ func (c *counter) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// late is a file that is opened when it is read.
+// late is a file that is opened lazily, on the first read.
 type late struct {
 	name string
 	f    *os.File
@@ -76,13 +76,13 @@ func (l *late) Close() error {
 	return l.f.Close()
 }
 
-// Read reads the bytes of the file as they are.
+// Read reads the raw bytes of the file.
 func (f *File) Read(b []byte) (int, error) { return f.stored.Read(b) }
 
-// errOnce is why a file is not read again.
+// errOnce means that a file cannot be read again.
 var errOnce = errors.New("the upload was interrupted, and a file in an archive can be read only once: run the command again")
 
-// Rewind has the file read from its beginning.
+// Rewind makes the next read start at the beginning of the file.
 func (f *File) Rewind() error {
 	if f.stored.n == 0 {
 		return nil
@@ -96,14 +96,14 @@ func (f *File) Rewind() error {
 	return nil
 }
 
-// location is the absolute path of the file, through archives.
+// location returns the absolute path of the file, treating archives as directories.
 func (f *File) location() string { return path.Join(f.source.absolute, f.Name) }
 
 const (
 	bufferSize = 1 << 16
 )
 
-// open reads the file without its compression.
+// open returns a reader for the decompressed content of the file.
 func (f *File) open() (*bufio.Reader, error) {
 	if f.text != nil || f.openErr != nil {
 		return f.text, f.openErr
@@ -124,8 +124,8 @@ func (f *File) open() (*bufio.Reader, error) {
 	return r, nil
 }
 
-// budget bounds how many bytes are unpacked from one file on disk. One layer of deflate expands
-// at most 1,032 times, so only compression inside compression can exhaust it.
+// budget limits how many bytes are unpacked from one file on disk. One layer of deflate expands at most 1,032 times,
+// so only nested compression can exhaust it.
 type budget struct{ left int64 }
 
 const (

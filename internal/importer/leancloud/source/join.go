@@ -16,13 +16,13 @@ import (
 // join is a collection that holds the members of one relation column.
 type join struct {
 	owner, key string
-	member     string // class; may be unknown
+	member     string // the class of the members; empty if unknown
 }
 
 const joinPrefix = "_Join"
 
 var (
-	// LeanCloud writes _Join:MEMBER:KEY:OWNER, Parse and its tools _Join:KEY:OWNER.
+	// LeanCloud writes _Join:MEMBER:KEY:OWNER. Parse and its tools write _Join:KEY:OWNER.
 	joinName = regexp.MustCompile(`^_Join:(?:(\w+):)?(\w+):(\w+)$`)
 
 	// colon matches what Windows, macOS and unpacking programs put in place of a colon, except
@@ -50,7 +50,7 @@ func (set *Set) resolveJoin(e *Entry, stem string) {
 		e.Class = name
 		return
 	}
-	// With underscores for colons, only the known relations tell where to split the name.
+	// If underscores have replaced the colons, only the known relations show where to split the name.
 	var found []string
 	for _, owner := range slices.Compact(slices.Sorted(slices.Values(append(slices.Collect(maps.Keys(set.schemas)), roleClass)))) {
 		for key, c := range set.columns(owner) {
@@ -92,7 +92,7 @@ type reference struct {
 
 func parseReference(value json.RawMessage) (r reference) {
 	if json.Unmarshal(value, &r.ID) != nil {
-		_ = json.Unmarshal(value, &r) // then it has no id
+		_ = json.Unmarshal(value, &r) // on an error, it has no ID
 	}
 	return r
 }

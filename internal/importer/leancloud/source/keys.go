@@ -16,22 +16,22 @@ import (
 	packed "github.com/quorate/quorate/internal/importer/archive"
 )
 
-// savedFiles says which files are uploads that somebody has saved under their keys.
+// savedFiles identifies the files that are uploads which someone has saved under their keys.
 //
-// Only the rows of _File can tell, and they may be in any source. So [OpenAll] lists the sources,
-// matches the end of each path with the keys, and lists them again if any has matched. Nothing of
-// the first listing survives: an upload may look like rows, a schema, a manifest or an archive.
+// Only the rows of _File show that, and they may be in any source. [OpenAll] therefore lists the sources, matches the
+// end of each path against the keys, and lists the sources again if any path matched. The first listing is discarded,
+// because an upload may look like rows, a schema, a manifest or an archive.
 type savedFiles struct {
 	ids     map[string]string // objectIds, by location
 	roots   map[string]bool   // directories in which keys begin
-	folders map[string]bool   // the first directories of keys that people chose, such as ROOT/avatars
+	folders map[string]bool   // the top directories of keys that users chose, such as ROOT/avatars
 	tables  []string          // locations of the rows of _File
 }
 
 const reasonStray = "it is among files that were saved by key, but no row of _File has its key: " +
 	"name the export that has its row too, or move it out of that folder"
 
-// listedFile is a file or archive that the scan has met.
+// listedFile is a file or archive that the scan has found.
 type listedFile struct {
 	location string
 	size     int64
@@ -40,14 +40,14 @@ type listedFile struct {
 // HostedFile is a row of _File whose content LeanCloud has stored.
 type HostedFile struct {
 	ID  string
-	Key string // or else the path of its URL
+	Key string // if the row has no key, the path of its URL
 
 	urlPath string
 	size    int64  // 0 if the row has none
 	table   string // location of the row
 }
 
-// ParseHostedFile reads a row of _File. It returns nil for a file that is only a link to another host.
+// ParseHostedFile parses a row of _File. It returns nil for a file that is only a link to another host.
 func ParseHostedFile(text []byte) *HostedFile {
 	r := parseRow(text)
 	meta := parseRow(r.get("metaData"))
@@ -83,7 +83,7 @@ func (set *Set) findSavedFiles() (saved savedFiles, err error) {
 	if !slices.ContainsFunc(first.tables, first.covers) {
 		return first, nil
 	}
-	// Rows of _File inside an upload have no say.
+	// Ignore rows of _File that are inside an upload.
 	saved = matchKeys(files, slices.DeleteFunc(rows, func(f *HostedFile) bool { return first.covers(f.table) }))
 	if disputed := slices.DeleteFunc(first.tables, func(t string) bool { return !first.covers(t) || saved.covers(t) }); len(disputed) > 0 {
 		return saved, fmt.Errorf("%s have rows of _File and list each other as uploads: move away the one that is not your export", strings.Join(disputed, " and "))
@@ -91,8 +91,8 @@ func (set *Set) findSavedFiles() (saved savedFiles, err error) {
 	return saved, nil
 }
 
-// guessRoots recognises downloads that were named without their rows, so that none is read as data.
-// The sign is a file such as a picture that is alone in a directory with a generated name.
+// guessRoots recognises downloaded uploads that were given without their rows, so that none is read as data. It looks
+// for a file, such as a picture, that is alone in a directory with a generated name.
 func guessRoots(files []listedFile) (roots map[string]bool) {
 	sign := map[string]bool{} // by directory
 	for _, f := range files {
@@ -139,7 +139,7 @@ func (set *Set) hostedFiles() (rows []*HostedFile, err error) {
 	return rows, nil
 }
 
-// matchKeys matches by exact names first, and what remains by their letters and digits.
+// matchKeys matches files with rows by exact name first, and then the remaining ones by their letters and digits.
 func matchKeys(files []listedFile, rows []*HostedFile) savedFiles {
 	saved := savedFiles{ids: map[string]string{}, roots: map[string]bool{}, folders: map[string]bool{}}
 	index := keyIndex{rows: map[string]*HostedFile{}, fold: norm.NFC.String}
@@ -160,7 +160,7 @@ func matchKeys(files []listedFile, rows []*HostedFile) savedFiles {
 			continue
 		}
 		if other := index.add(f.Key, f); other != nil && other.ID != f.ID {
-			index.rows[alphanumeric(f.Key)] = nil // it would be a guess
+			index.rows[alphanumeric(f.Key)] = nil // the match would be ambiguous
 		}
 	}
 	saved.match(files, index)
@@ -210,7 +210,7 @@ type keyIndex struct {
 	fold func(string) string
 }
 
-// add returns the row that has the key, which is the first that was added with it.
+// add indexes a row by a key. If the key is taken, the first row keeps it. add returns the row that has the key.
 func (x keyIndex) add(key string, f *HostedFile) *HostedFile {
 	key = x.fold(path.Clean("/" + key)[1:])
 	if _, taken := x.rows[key]; !taken && key != "" {
@@ -219,7 +219,7 @@ func (x keyIndex) add(key string, f *HostedFile) *HostedFile {
 	return x.rows[key]
 }
 
-// find returns the row with the longest key in which a file's path ends, and splits the path there.
+// find returns the row with the longest key that a file's path ends in, and splits the path before the key.
 func (x keyIndex) find(f listedFile) (hosted *HostedFile, root, name string) {
 	for i, c := range f.location {
 		if c != '/' {
@@ -244,8 +244,8 @@ func unescape(name string) string {
 	return name
 }
 
-// alphanumeric returns what survives of a name when a program replaces slashes or the characters
-// that Windows forbids, or packs it in a legacy encoding.
+// alphanumeric returns the ASCII letters and digits of a name. They survive when a program replaces slashes or the
+// characters that Windows forbids, or archives the name in a legacy encoding.
 func alphanumeric(name string) string {
 	return strings.Map(func(c rune) rune {
 		if c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' {
@@ -257,5 +257,5 @@ func alphanumeric(name string) string {
 
 var generatedKey = regexp.MustCompile(`^([0-9a-f]{16,}|[0-9A-Za-z]{32,}|[0-9A-Fa-f-]{36})($|[./])`)
 
-// isGenerated reports whether a key begins with a random text, as those of LeanCloud and its SDKs do.
+// isGenerated reports whether a key begins with a random string, as the keys from LeanCloud and its SDKs do.
 func isGenerated(key string) bool { return generatedKey.MatchString(key) }

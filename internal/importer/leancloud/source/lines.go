@@ -17,21 +17,21 @@ import (
 )
 
 const (
-	// MaxLine bounds a line that is sent to a node, unless it is an object of a class.
+	// MaxLine is the maximum size of a line that is sent to a node, except for objects of a class.
 	MaxLine = 1 << 20
-	// maxRow bounds a row that is read. An object at LeanCloud has at most 16 MB, and one that is too
-	// large to import must still be named.
+	// maxRow is the maximum size of a row that is read. An object at LeanCloud has at most 16 MB, and one that is too
+	// large to import must still be named in the report.
 	maxRow = 20 << 20
 )
 
 // Line is one object of a file.
 type Line struct {
-	Number int64  // from 1 on: of the line or, where one is not one object, of the object
-	Upto   int64  // about how many bytes of the file were read by then
-	Text   []byte // JSON, as far as one can see; good until the next line is read
+	Number int64  // the line number, or the object's number if lines are not objects; starts at 1
+	Upto   int64  // about how many bytes of the file have been read
+	Text   []byte // probably JSON; valid until the next line is read
 	Err    error  // why there is no text
 
-	// Warnings name the values that are not, or may not be, what the file meant.
+	// Warnings describe the values that are not, or may not be, what the file meant.
 	Warnings []string
 
 	checked bool // Text is known to be a JSON object in UTF-8
@@ -55,8 +55,7 @@ var (
 	errTorn = errors.New("the file ends in the middle of it")
 )
 
-// Lines reads the objects of a file, one after the other. An error is that of visit or of
-// the disk.
+// Lines visits the objects of a file in order. It returns only errors from visit or from the disk.
 func (f *File) Lines(visit func(*Line) error) error {
 	c := newConverter(f.source.set, f.entry)
 	return f.rows(func(l *Line) error {
@@ -107,7 +106,7 @@ func (f *File) rows(visit func(*Line) error) error {
 	return err
 }
 
-// decode returns a text in UTF-8, and whether it was in another encoding.
+// decode converts a text to UTF-8, and reports whether it was in another encoding.
 func (f *File) decode(r *bufio.Reader) (text io.Reader, transcoded bool) {
 	if f.entry.content.notUTF8 {
 		return f.source.set.options.Encoding.NewReader(r), true
@@ -117,7 +116,8 @@ func (f *File) decode(r *bufio.Reader) (text io.Reader, transcoded bool) {
 	return textfile.NewReader(r), transcoded
 }
 
-// oldEnds reads a text in which lines may end in a carriage return alone, as on old Macs. JSON has none elsewhere.
+// oldEnds converts a lone carriage return, the line ending of old Macs, to a line feed. That is safe, because JSON
+// strings have no raw carriage returns.
 type oldEnds struct{ r *bufio.Reader }
 
 func (o oldEnds) Read(b []byte) (int, error) {
@@ -138,7 +138,7 @@ func (o oldEnds) Read(b []byte) (int, error) {
 	}
 }
 
-// damaged tells whether an error is about what a file has, not about the disk.
+// damaged reports whether an error is caused by a file's content, and not by the disk.
 func damaged(err error) bool {
 	return slices.ContainsFunc([]error{gzip.ErrHeader, gzip.ErrChecksum, zip.ErrChecksum, zip.ErrFormat, io.ErrUnexpectedEOF, io.EOF, errExpansion},
 		func(damage error) bool { return errors.Is(err, damage) }) || errors.As(err, new(flate.CorruptInputError))
@@ -147,8 +147,8 @@ func damaged(err error) bool {
 // isTrailer reports whether an error is only about padding after a complete gzip stream.
 func isTrailer(err error) bool { return errors.Is(err, gzip.ErrHeader) }
 
-// jsonReader reads JSON Lines, in which a broken line costs only itself, or else a document
-// whose rows are spread over lines.
+// jsonReader reads either JSON Lines, in which a broken line does not affect the others, or a document whose rows
+// span several lines.
 type jsonReader struct {
 	visit func(*Line) error
 	class string // a page may have its rows under this key
@@ -169,7 +169,7 @@ func readJSON(r io.Reader, e *Entry, visit func(*Line) error) error {
 	return j.lines(bufio.NewReaderSize(w, bufferSize), &Line{Number: lines})
 }
 
-// skipBlank skips white space, comments and header lines, and returns how many lines that were.
+// skipBlank skips white space, comments and header lines, and returns the number of skipped lines.
 func (j *jsonReader) skipBlank(w *window) (lines int64) {
 	for {
 		start := w.peek(2)
@@ -193,7 +193,7 @@ func (j *jsonReader) skipBlank(w *window) (lines int64) {
 
 func isComment(text []byte) bool { return text[0] == '#' || bytes.HasPrefix(text, []byte("//")) }
 
-// comment notices where exports of several classes were joined into one file.
+// comment handles a comment line. It detects exports of several classes that were concatenated into one file.
 func (j *jsonReader) comment(line []byte) {
 	h := parseHeader(line)
 	switch {
@@ -214,7 +214,7 @@ func (j *jsonReader) emit(l *Line) error {
 
 func space(c byte) bool { return c == ' ' || c == '\t' || c == '\r' || c == '\n' }
 
-// isDocument reports whether a text has its rows elsewhere than one on each line.
+// isDocument reports whether a text is a JSON document, as opposed to one row on each line.
 func (j *jsonReader) isDocument(w *window) bool {
 	start := w.peek(1)
 	if len(start) == 0 || start[0] != '{' {
@@ -232,7 +232,7 @@ func (j *jsonReader) lines(r *bufio.Reader, l *Line) error {
 		if end, err = l.read(r); err != nil {
 			return err
 		}
-		l.Text = bytes.TrimSpace(bytes.TrimPrefix(l.Text, []byte("\ufeff"))) // of files that were joined
+		l.Text = bytes.TrimSpace(bytes.TrimPrefix(l.Text, []byte("\ufeff"))) // a BOM from concatenated files
 		if err := j.line(l, end); err != nil {
 			return err
 		}
@@ -243,7 +243,7 @@ func (j *jsonReader) lines(r *bufio.Reader, l *Line) error {
 func (j *jsonReader) line(l *Line, last bool) error {
 	switch {
 	case l.Err != nil:
-	case len(l.Text) == 0, string(l.Text) == "\x1a": // DOS ends a file so
+	case len(l.Text) == 0, string(l.Text) == "\x1a": // the end-of-file marker of DOS
 		return nil
 	case isComment(l.Text):
 		j.comment(l.Text)
@@ -258,7 +258,7 @@ func (j *jsonReader) line(l *Line, last bool) error {
 	return j.emit(l)
 }
 
-// read reads a line, and tells whether it is the last.
+// read reads a line, and reports whether it is the last.
 func (l *Line) read(r *bufio.Reader) (end bool, err error) {
 	l.Text, l.Err = l.Text[:0], nil
 	for {

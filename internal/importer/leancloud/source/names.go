@@ -29,11 +29,11 @@ var (
 	// extension matches "Post.json", "Post.jsonl.gz" and a browser's "Post.bson(1).gz".
 	extension = regexp.MustCompile(`(?i)\.(jsonl|ndjson|jsonlines|json|bson|csv|tsv)((?: ?\(\d+\))?\.gz(?:ip)?)?$`)
 
-	// otherData matches what holds data in a form that is not read, or only after an unfinished download.
+	// otherData matches data files in unsupported formats, and unfinished downloads.
 	otherData = regexp.MustCompile(`(?i)\.(xlsx?|xlsm|ods|numbers|sql|sqlite3?|db|parquet|avro|archive|dump|` +
 		`tar|tgz|gz|zip|7z|rar|bz2|xz|zst|part|crdownload|download)$`)
 
-	// copyMarks are what browsers and file managers add to a name, and dates or numbers after a
+	// copyMarks matches what browsers and file managers add to a name. It also matches dates and numbers after a
 	// character that no class name has.
 	copyMarks  = regexp.MustCompile(`(?i)^(?:[\s\d()（）_:-]|copy|kopie|copie|copia|的?副本|拷贝|拷貝|複製|的複本|の?コピー|backup|export|\d+T\d+Z?)*$`)
 	copyPrefix = regexp.MustCompile(`(?i)^(?:copy of |副本\s*)`)
@@ -65,8 +65,8 @@ func hasDataExtension(name string) bool {
 	return extension.MatchString(name) || otherData.MatchString(name)
 }
 
-// identifier returns the part of a file's stem that can be a class name: "_User" of
-// "_User (1)" and of "_User.0". Rest is what follows the first dot.
+// identifier returns the part of a file's stem that can be a class name, such as "_User" for "_User (1)" or
+// "_User.0". The result rest is what follows the first dot.
 func identifier(stem string) (id, rest string, err error) {
 	name, rest, _ := strings.Cut(copyPrefix.ReplaceAllString(stem, ""), ".")
 	end := strings.IndexFunc(name+" ", func(c rune) bool {
@@ -82,7 +82,7 @@ func (set *Set) isKnown(class string) bool {
 	return set.known[class] || slices.Contains(builtinClasses, class)
 }
 
-// classOf derives the class from a file's stem, or says why that would be a guess.
+// classOf derives the class from a file's stem. It returns an error if that would be a guess.
 func (set *Set) classOf(stem string) (string, error) {
 	id, rest, err := identifier(stem)
 	if err != nil {
@@ -106,7 +106,8 @@ func (set *Set) classOf(stem string) (string, error) {
 	return set.ownClassOf(id)
 }
 
-// builtinOf may drop any suffix, since no app has a class such as _User_20261220.
+// builtinOf returns the built-in class that a name stands for. It may drop any suffix, since no app has a class such
+// as _User_20261220.
 func (set *Set) builtinOf(id string) (string, error) {
 	if set.isKnown(id) {
 		return id, nil
@@ -160,7 +161,7 @@ func (e *ambiguousError) Error() string {
 	return fmt.Sprintf("its class may be %s or %s", e.likely, e.literal)
 }
 
-// classFlag is the option with which a person names the class of a file.
+// classFlag returns the flag with which the user can name the class of a file.
 func classFlag(e *Entry, class string) string {
 	name := regexp.MustCompile(`[*?[\\]`).ReplaceAllString(e.base(), `\$0`)
 	return "--class '" + strings.ReplaceAll(name+"="+class, "'", `'\''`) + "'"
@@ -190,6 +191,6 @@ func (r ClassRule) matches(location string) bool {
 	pattern := strings.TrimPrefix(path.Clean("/"+r.File), "/")
 	elements := strings.Split(location, "/")
 	tail := strings.Join(elements[max(len(elements)-strings.Count(pattern, "/")-1, 0):], "/")
-	ok, _ := path.Match(pattern, tail) // it was checked
+	ok, _ := path.Match(pattern, tail) // the pattern was validated
 	return ok || pattern == tail
 }

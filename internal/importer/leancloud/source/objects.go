@@ -14,7 +14,7 @@ import (
 type window struct {
 	r    io.Reader
 	data []byte // read, and not yet consumed
-	err  error  // why no more comes
+	err  error  // why no more data comes
 }
 
 func (w *window) fill() bool {
@@ -62,7 +62,8 @@ func (w *window) skipTo(c byte) {
 	}
 }
 
-// value returns the next value without consuming it, or its beginning if it is too long or cut off.
+// value returns the next value without consuming it. It returns only the beginning of a value that is too long or
+// truncated.
 func (w *window) value() (text []byte, complete bool) {
 	var s valueScanner
 	for seen := 0; ; {
@@ -75,7 +76,7 @@ func (w *window) value() (text []byte, complete bool) {
 	}
 }
 
-// skipValue consumes the next value, however long, and reports whether it had an end.
+// skipValue consumes the next value, however long, and reports whether it was complete.
 func (w *window) skipValue() bool {
 	for s := new(valueScanner); len(w.peek(1)) > 0; w.discard(len(w.data)) {
 		if end := s.scan(w.data); end >= 0 {
@@ -86,14 +87,14 @@ func (w *window) skipValue() bool {
 	return false
 }
 
-// valueScanner finds the end of a JSON value that comes in pieces. It checks no syntax, so
-// that one bad row does not hide those after it.
+// valueScanner finds the end of a JSON value that arrives in pieces. It does not check the syntax, so that one bad
+// row does not hide those after it.
 type valueScanner struct {
 	depth                  int
 	begun, quoted, escaped bool
 }
 
-// scan returns how many bytes of the piece belong to the value, or -1 if it goes on.
+// scan returns how many bytes of the piece belong to the value, or -1 if the value continues.
 func (s *valueScanner) scan(piece []byte) int {
 	for i, c := range piece {
 		begun := s.begun
@@ -125,7 +126,7 @@ func (s *valueScanner) inString(c byte) {
 
 func endsWord(c byte) bool { return space(c) || bytes.IndexByte([]byte(`,:{}[]"`), c) >= 0 }
 
-// isPage reports whether an object, or the beginning of one, wraps rows and is not one itself.
+// isPage reports whether an object, or the beginning of one, is a wrapper around rows instead of a row.
 func (j *jsonReader) isPage(text []byte) bool {
 	return bytes.IndexByte(text, '[') >= 0 && j.wraps(text, 0)
 }
@@ -143,7 +144,8 @@ func (j *jsonReader) wraps(text []byte, depth int) (page bool) {
 	return page
 }
 
-// isRowsKey knows the REST API's key, and those that scripts and cloud functions commonly use.
+// isRowsKey reports whether a key may hold rows. It accepts the REST API's key, and those that scripts and cloud
+// functions commonly use.
 func (j *jsonReader) isRowsKey(name string) bool {
 	return name == j.class || slices.Contains([]string{"results", "result", "data", "rows", "items", "records", "objects", "list"}, name)
 }
@@ -155,20 +157,20 @@ func isRowList(value []byte) bool {
 	return ok && (len(rest) == 0 || rest[0] == '{' || rest[0] == ']')
 }
 
-// maxPageDepth bounds the arrays and pages around a row.
+// maxPageDepth limits how deeply a row may be nested in arrays and pages.
 const maxPageDepth = 8
 
 var (
-	errStrange  = errors.New("it is not an object")
-	errUnclosed = errors.New("the file ends before its list of rows does: rows may be missing")
+	errNotObject = errors.New("it is not an object")
+	errUnclosed  = errors.New("the file ends before its list of rows does: rows may be missing")
 )
 
-// document reads rows out of arrays, out of pages of results, and from one after the other.
+// document reads rows from arrays, from pages of results, and from a sequence of those.
 type document struct {
 	*jsonReader
 
 	w       *window
-	line    int64 // the number of all rows, if the document is one line of a file
+	line    int64 // the number to give every row, if the document is one line of a file
 	number  int64
 	damaged bool // the last row was an error that may explain a missing bracket
 }
@@ -223,7 +225,7 @@ func (d *document) value(depth int) error {
 		if d.damaged { // one error for a run of words
 			return nil
 		}
-		return d.row(nil, errStrange)
+		return d.row(nil, errNotObject)
 	}
 	text, complete := d.w.value()
 	switch {
@@ -240,7 +242,7 @@ func (d *document) value(depth int) error {
 	return d.w.err
 }
 
-// until reads the elements of an array or the members of a page.
+// until reads the elements of an array or the members of a page, up to the closing bracket.
 func (d *document) until(closing byte, element func() error) error {
 	d.w.discard(1)
 	for {
@@ -260,7 +262,7 @@ func (d *document) until(closing byte, element func() error) error {
 	}
 }
 
-// member reads one member of a page. Counts and cursors are not data, but other rows are.
+// member reads one member of a page. It skips counts and cursors, but reports rows under an unknown key as an error.
 func (d *document) member(depth int) error {
 	key, _ := d.w.value()
 	name := string(bytes.Trim(key, `"`))

@@ -14,13 +14,13 @@ import (
 
 // Origin says where and when the rows of a file were read.
 type Origin struct {
-	// Snapshot is zero if the time is not known. Of an export it has only Taken.
+	// Snapshot is zero if the time is unknown. For an export, only Taken is set.
 	leancloud.Snapshot
 
-	Dir   string // the fetched directory that has written the file, if one has
-	App   string // that was fetched
-	Lines int64  // that the fetch has written, if that is known
-	Loose bool   // nothing shows that the file is a fetch or one of LeanCloud's exports
+	Dir   string // the fetched directory that the file belongs to, if any
+	App   string // the app that was fetched
+	Lines int64  // the number of lines that the fetch wrote, if known
+	Loose bool   // the file is not known to be a fetch or one of LeanCloud's exports
 }
 
 // OriginOf returns the origin of a file of the source.
@@ -37,8 +37,9 @@ func (s *Source) OriginOf(name string) Origin {
 	return Origin{}
 }
 
-// UnreadHistory finds a fetched directory that retains rows, and whose classes or lists the source has
-// without being that directory. Only a directory that is named itself has its history read.
+// UnreadHistory finds a fetched directory whose retained rows the import would miss. That happens if the source
+// includes the directory's classes or lists, but is not the directory itself. The history is read only for a
+// directory that is named directly.
 func (s *Source) UnreadHistory() (dir string, found *leancloud.Manifest) {
 	for root, m := range s.fetched {
 		indirect := root != s.absolute && within(root, s.absolute) || within(s.absolute, root+"/classes") || within(s.absolute, root+"/lists")
@@ -72,7 +73,7 @@ func originIn(m *leancloud.Manifest, dir, name string) Origin {
 	return Origin{}
 }
 
-// Visit reads one file of the source, and no archive that does not contain it.
+// Visit reads one file of the source. It opens only the archives that contain the file.
 func (s *Source) Visit(name string, visit func(*File) error) error {
 	w := &walker{source: s, only: name, skip: func(string, bool, string) {}}
 	w.archive = func(f *File) bool {

@@ -14,8 +14,8 @@ const (
 	schemasPart = "schemas"
 )
 
-// resolve decides what each file holds. Files that name their class themselves come first, so
-// that a name can be checked against the classes of all sources.
+// resolve decides what each file holds. It starts with the files that declare their own class, so that a file name
+// can be checked against the classes of all sources.
 func (set *Set) resolve() error {
 	var all, open []*Entry
 	for _, s := range set.Sources {
@@ -54,7 +54,7 @@ func (set *Set) resolve() error {
 	return nil
 }
 
-// skipOwnFiles marks the bookkeeping of fetched directories.
+// skipOwnFiles skips the bookkeeping files of fetched directories.
 func (s *Source) skipOwnFiles() {
 	for _, e := range s.Entries {
 		for root := range s.fetched {
@@ -114,7 +114,8 @@ func (s *Source) isTopLevelPart(e *Entry, stem string) bool {
 	return slices.Contains([]string{"messages", schemasPart, "files"}, stem) || m != nil && m.Parts[stem] != nil
 }
 
-// applyRules gives files the classes that a person has named, and returns the other open ones.
+// applyRules assigns the classes that the user has named to their files, and returns the files that are still
+// unresolved.
 func (set *Set) applyRules(all, open []*Entry) ([]*Entry, error) {
 	for _, r := range set.options.Classes {
 		if err := r.check(); err != nil {
@@ -149,7 +150,7 @@ func (set *Set) resolveHeader(e *Entry) bool {
 	return true
 }
 
-// resolveName handles a file of which only the name and the first bytes are known.
+// resolveName resolves a file from its name and its first bytes alone.
 func (set *Set) resolveName(e *Entry) {
 	stem, _ := splitExtension(e.base())
 	c := &e.content

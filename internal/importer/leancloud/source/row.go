@@ -73,8 +73,8 @@ func (r *row) encode() []byte {
 	return append(out, '}')
 }
 
-// converter brings the rows of one file into the form of LeanCloud's REST API. A row that has
-// that form already keeps its bytes.
+// converter converts the rows of one file to the format of LeanCloud's REST API. A row that already has that format
+// keeps its bytes.
 type converter struct {
 	entry   *Entry
 	zone    *time.Location
@@ -87,8 +87,8 @@ func newConverter(set *Set, e *Entry) *converter {
 	return &converter{entry: e, zone: set.options.TimeZone, types: set.columns(e.Class), native: e.origin == fromLeanCloud || e.content.header != nil}
 }
 
-// samples keeps the first error of each kind in each column. It quotes one value, and the report
-// can still count all rows under one reason.
+// samples keeps the first error of each kind in each column. The error quotes one value, and the report can still
+// count all rows under one reason.
 type samples map[string]error
 
 func (s *samples) first(name string, value []byte, problem error) error {
@@ -103,7 +103,8 @@ func (s *samples) first(name string, value []byte, problem error) error {
 	return (*s)[key]
 }
 
-// convert leaves a line that is no JSON object in UTF-8 as it is, for the caller to refuse.
+// convert converts a line in place. If the line is not a JSON object in UTF-8, it is left unchanged for the caller to
+// refuse.
 func (c *converter) convert(l *Line) error {
 	if !l.IsObject() {
 		return nil
@@ -147,7 +148,7 @@ func (c *converter) object(r *row, l *Line) error {
 		switch {
 		case err != nil && (isTimestamp(m.name) || !c.native && c.entry.content.format != bsonFormat):
 			return c.samples.first(m.name, m.value, err)
-		case err != nil: // LeanCloud has stored it so
+		case err != nil: // LeanCloud stored it that way
 			l.warn("stored as it is: %v", c.samples.first(m.name, m.value, err))
 		case !bytes.Equal(value, m.value):
 			r.members[i].value, r.changed = value, true
@@ -160,7 +161,7 @@ func (c *converter) object(r *row, l *Line) error {
 	return nil
 }
 
-// notAnObject names what a line is that only looks like a row of a class.
+// notAnObject returns an error for a line that only looks like a row of a class. The error says what the line is.
 func (c *converter) notAnObject(r *row) error {
 	switch id := r.get("objectId"); {
 	case r.has("owningId") && r.has("relatedId") && !r.has("createdAt"):
@@ -223,7 +224,7 @@ func (c *converter) typed(name string, typed *row, value json.RawMessage, l *Lin
 	return value, nil
 }
 
-// untyped restores a type that only the schema knows: BSON, CSV and the SDKs' toJSON drop it.
+// untyped restores a type from the schema. BSON, CSV and the SDKs' toJSON drop such types.
 func (c *converter) untyped(name string, value json.RawMessage, l *Line) (json.RawMessage, error) {
 	switch col := c.types[name]; col.Type {
 	case typeDate:
@@ -280,15 +281,15 @@ func pointerValue(class, id string) json.RawMessage {
 	return fmt.Appendf(nil, `{"__type":"Pointer","className":%s,"objectId":%s}`, quote(class), quote(id))
 }
 
-// fileValue is a file column as LeanCloud's data export has it.
+// fileValue returns a file column in the format of LeanCloud's data export.
 func fileValue(id string) json.RawMessage {
 	return fmt.Appendf(nil, `{"__type":"File","id":%s}`, quote(id))
 }
 
 const includedObject = "its %.100s holds a copy of another object, as a query with include returns it: only the pointer is stored"
 
-// pointerOf reduces an object that a query has included to a pointer. The copy would go stale,
-// and would show the object to clients that its ACL keeps out.
+// pointerOf reduces an object that a query has included to a pointer. The copy would go stale, and would expose the
+// object to clients that its ACL excludes.
 func pointerOf(name string, value json.RawMessage, l *Line) json.RawMessage {
 	r := parseRow(value)
 	kind, class, id := r.text("__type"), r.text("className"), r.text("objectId")
@@ -339,7 +340,7 @@ func geoPointValue(value json.RawMessage) (json.RawMessage, error) {
 	var pair []json.RawMessage
 	switch r := parseRow(value); {
 	case value[0] == '[' && len(value) < 100:
-		_ = json.Unmarshal(value, &pair) // then it is no pair
+		_ = json.Unmarshal(value, &pair) // on an error, it is not a pair
 	case r.text("type") == "Point":
 		_ = json.Unmarshal(r.get("coordinates"), &pair)
 	case len(r.members) == 2:

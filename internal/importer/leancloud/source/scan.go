@@ -25,7 +25,7 @@ const (
 	manifestFile     = "manifest.json"
 	earlierDir       = "earlier"
 	partialEnding    = ".part"
-	unverifiedEnding = ".unverified" // of a download that fetch found damaged
+	unverifiedEnding = ".unverified" // marks a download that fetch found damaged
 
 	maxManifest = 64 << 20
 	maxSchema   = 16 << 20
@@ -46,19 +46,19 @@ const (
 	csvFormat
 )
 
-// content is what the beginning of a file says about it.
+// content is what the beginning of a file reveals about it.
 type content struct {
 	format     format
-	guessed    bool // from the bytes alone: the extension is not one of the format
+	guessed    bool // the format was guessed from the bytes, because the extension does not match
 	dataLike   bool // it mentions an objectId or a message id
 	schemaLike bool // it begins as a schema does
-	notUTF8    bool // known only of CSV, and where an encoding was named
+	notUTF8    bool // checked only for CSV, and if an encoding was named
 	messages   bool // its rows are messages of the REST API
 	header     *headerLine
 	schemas    []schemaDoc
 }
 
-// scan lists the files of the source and looks at the beginning of each.
+// scan lists the files of the source, and inspects the beginning of each.
 func (s *Source) scan() error {
 	s.findFetchedAbove()
 	w := &walker{source: s, listing: true}
@@ -78,7 +78,7 @@ func (s *Source) scan() error {
 	return err
 }
 
-// findFetchedAbove recognises a source that is only a piece of a fetched directory.
+// findFetchedAbove recognises a source that is only a part of a fetched directory.
 func (s *Source) findFetchedAbove() {
 	for _, dir := range []string{path.Dir(s.absolute), path.Dir(path.Dir(s.absolute))} {
 		f, err := os.Open(path.Join(dir, manifestFile))
@@ -101,7 +101,7 @@ func readManifest(r io.Reader) (*leancloud.Manifest, error) {
 	return &m, json.Unmarshal(text, &m)
 }
 
-// holds records a part in all archives around a file, so that a later pass can leave out the others.
+// holds records a part in all archives that enclose a file, so that a later pass can skip the other archives.
 func (s *Source) holds(name, part string) {
 	for dir := name; dir != ""; {
 		dir = strings.TrimPrefix(path.Dir("/"+dir), "/")
@@ -148,7 +148,7 @@ func (s *Source) add(f *File) error {
 	return nil
 }
 
-// addManifest reads what a fetched directory says about itself.
+// addManifest reads the manifest of a fetched directory.
 func (s *Source) addManifest(f *File, e *Entry) error {
 	r, err := f.open()
 	var m *leancloud.Manifest
@@ -174,7 +174,7 @@ func (s *Source) addManifest(f *File, e *Entry) error {
 
 var errOtherArchive = errors.New("it is an archive in a format other than tar, gzip and zip: " + unpackIt)
 
-// inspect fills in what a file's extension and its first bytes say.
+// inspect fills in the entry's content from the file's extension and first bytes.
 func (s *Source) inspect(f *File, e *Entry) error {
 	c := &e.content
 	_, c.format = splitExtension(e.base())
@@ -219,7 +219,7 @@ func decodeLegacy(text []byte, notUTF8 bool, encoding *textfile.Encoding) []byte
 	if !notUTF8 {
 		return text
 	}
-	decoded, _ := io.ReadAll(encoding.NewReader(bytes.NewReader(text))) // decoders replace, and never fail
+	decoded, _ := io.ReadAll(encoding.NewReader(bytes.NewReader(text))) // decoders replace invalid bytes, and never fail
 	return decoded
 }
 

@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// Schema is what all sources say about a class, in LeanCloud's own shapes. What no file has is
-// nil. Its JSON form is an item of the import's part "schemas".
+// Schema is what all sources say about a class, in LeanCloud's own format. A field that no file provides is nil. Its
+// JSON form is an item of the import's part "schemas".
 type Schema struct {
 	Class       string                     `json:"class"`
 	Columns     map[string]json.RawMessage `json:"schema,omitzero"`
@@ -31,8 +31,8 @@ type Schema struct {
 	hasExportedColumns bool // only an export says which columns are hidden
 }
 
-// Exported reports whether the columns come from a schema export. Their types were declared then.
-// A Quorate cluster's REST API guesses types from some values.
+// Exported reports whether the columns come from a schema export, in which case their types were declared. A Quorate
+// cluster's REST API only guesses types from a sample of values.
 func (s *Schema) Exported() bool { return s.hasExportedColumns }
 
 // Index is an index that a class had at LeanCloud.
@@ -81,12 +81,12 @@ func schemaName(stem string) (class, kind string) {
 func looksLikeSchema(e *Entry) bool {
 	stem, _ := splitExtension(e.base())
 	_, kind := schemaName(stem)
-	named := kind != "" && kind != "all" // people also give that name to all rows of a class
+	named := kind != "" && kind != "all" // people also use that suffix for a file with all rows of a class
 	return e.content.format == jsonFormat && !e.content.dataLike && e.Size > 0 && (named || e.content.schemaLike)
 }
 
-// parseSchemas returns what a file says about classes, or nil if it is not a schema. A document
-// has no class if only the file's name could tell it.
+// parseSchemas returns what a file says about classes, or nil if it is not a schema. A document's class is empty if
+// it must still be derived from the file's name.
 func parseSchemas(base string, text []byte) []schemaDoc {
 	stem, _ := splitExtension(base)
 	class, kind := schemaName(stem)
@@ -185,7 +185,7 @@ func isColumns(members map[string]json.RawMessage) bool {
 }
 
 func parseColumn(text json.RawMessage) (c column) {
-	_ = json.Unmarshal(text, &c) // then it has no type
+	_ = json.Unmarshal(text, &c) // on an error, it has no type
 	return c
 }
 
@@ -195,7 +195,7 @@ func compact(text []byte) json.RawMessage {
 	return out.Bytes()
 }
 
-// readExport reads {"schema":…,"permissions":…,"indexes":…}, of which a file may have any.
+// readExport reads {"schema":…,"permissions":…,"indexes":…}. A file may have any of these keys.
 func (d *schemaDoc) readExport(top map[string]json.RawMessage) bool {
 	if len(top) == 0 || isColumns(top) { // a column may be called "schema" or "permissions"
 		return false
@@ -281,8 +281,8 @@ func schemaFiles(entries []*Entry) (files []*Entry) {
 	return files
 }
 
-// mergeSchemas merges all schema files into one Schema for each class. An export overrides the
-// REST API, and a newer file an older one.
+// mergeSchemas merges all schema files into one Schema for each class. An export overrides the REST API, and a newer
+// file overrides an older one.
 func (set *Set) mergeSchemas(entries []*Entry) {
 	files := schemaFiles(entries)
 	set.nameSchemas(files)
@@ -333,7 +333,7 @@ func (set *Set) schema(class string) *Schema {
 }
 
 func (s *Schema) merge(doc *schemaDoc, file *Entry) {
-	// override names a contradiction between two exports.
+	// override notes any contradiction between two exports.
 	override := func(what string, old, value json.RawMessage) json.RawMessage {
 		if from := s.exported[what]; from != nil && !sameJSON(old, value) {
 			file.note("it overrides %s of %s in %s, which differs and is not newer", what, s.Class, from.location)

@@ -16,14 +16,14 @@ import (
 
 // Options supply what files do not say about themselves. The zero value guesses nothing.
 type Options struct {
-	// Classes name the class of files. The first rule that matches a file counts.
+	// Classes assign classes to files. The first rule that matches a file applies.
 	Classes []ClassRule
 	// TimeZone is the zone of dates that have none. Default: their rows are refused.
 	TimeZone *time.Location
 	// Encoding is the encoding of files that are not Unicode. Default: they are refused.
 	Encoding *textfile.Encoding
-	// InferTypes derives the types of CSV columns that no schema has from their values.
-	// Default: such a file is not read.
+	// InferTypes infers the type of a CSV column from its values, if no schema has the column. Default: such a file
+	// is not read.
 	InferTypes bool
 }
 
@@ -34,7 +34,7 @@ type ClassRule struct {
 	Class string
 }
 
-// ErrRule is the cause when a [ClassRule] is malformed or matches no file.
+// ErrRule is wrapped by the error for a [ClassRule] that is malformed or matches no file.
 var ErrRule = errors.New("--class")
 
 // Set is the sources of one import. A schema in one of them applies to all.
@@ -49,10 +49,10 @@ type Set struct {
 	uploads map[string]bool // by objectId
 }
 
-// Source is a file, directory or archive that somebody has named.
+// Source is a file, directory or archive that the user has named.
 type Source struct {
 	Path     string
-	Manifest *leancloud.Manifest // of what leancloud fetch has written; else nil
+	Manifest *leancloud.Manifest // nil unless the source is a fetched directory
 
 	Entries     []*Entry // all files except uploads
 	Uploads     int      // number of files that users of the app have uploaded
@@ -61,33 +61,33 @@ type Source struct {
 
 	set      *Set
 	absolute string                         // Path, with slashes
-	byName   map[string]*Entry              // Entries
+	byName   map[string]*Entry              // an index of Entries
 	archives map[string][]string            // the parts in each archive
 	fetched  map[string]*leancloud.Manifest // by the absolute path of their directory
 
 	tornArchives []string     // their names
-	listed       []listedFile // until they are matched with keys
-	fault        error        // why it cannot be imported, unless the file at fault turns out to be an upload
+	listed       []listedFile // kept until they are matched with keys
+	fault        error        // why the source cannot be imported, unless the offending file turns out to be an upload
 }
 
 // Entry says what a file holds, or why it is not read.
 type Entry struct {
-	Name   string   // in its source; a source that is one file has none
-	Size   int64    // bytes, as it is stored
+	Name   string   // the path in its source; empty if the source is a single file
+	Size   int64    // the stored size in bytes
 	Part   string   // as in File; empty if the file is skipped or is a schema export
-	Class  string   // of its rows, if they are objects or members of a relation
+	Class  string   // the class of its rows, if they are objects or members of a relation
 	Schema bool     // it is merged into Set.Schemas
-	Notes  []string // what a person should know about how it is read
+	Notes  []string // notes for the user on how the file is read
 
 	Skipped string // why it is not read, and what to do about it
 	Data    bool   // it is skipped although it looks like data
 
-	location string // absolute path, through archives
+	location string // the absolute path, treating archives as directories
 	modified time.Time
 	content  content
 	origin   origin
 	waline   bool              // it is a table of Waline's export
-	join     *join             // of a file with the members of a relation
+	join     *join             // set for a file with the members of a relation
 	inferred map[string]column // types of CSV columns that no schema has
 }
 
@@ -97,7 +97,7 @@ type origin int
 const (
 	fromName      origin = iota // nothing confirms the file's name
 	fromKnownName               // the name is that of a class that the app has
-	fromRule                    // a person has named it
+	fromRule                    // the user has named the class
 	fromLeanCloud               // a header line, or the layout of a fetched directory
 )
 
@@ -118,7 +118,7 @@ func (e *Entry) Exported() bool { return e.content.header != nil || e.content.fo
 // Fetched reports whether leancloud fetch has written the file's lines.
 func (e *Entry) Fetched() bool { return e.origin == fromLeanCloud && !e.Exported() }
 
-// Relation returns CLASS.COLUMN if the file has the members of one relation, and else "".
+// Relation returns CLASS.COLUMN if the file has the members of one relation, and otherwise "".
 func (e *Entry) Relation() string {
 	if e.join == nil {
 		return ""
@@ -126,8 +126,8 @@ func (e *Entry) Relation() string {
 	return e.join.owner + "." + e.join.key
 }
 
-// OpenAll lists the files behind some paths and decides what each one holds. The result does
-// not depend on the order of the paths.
+// OpenAll lists the files under the given paths, and decides what each one holds. The result does not depend on the
+// order of the paths.
 func OpenAll(paths []string, o Options) (*Set, error) {
 	set, err := listAll(paths, o, savedFiles{})
 	if err != nil {
@@ -207,7 +207,7 @@ func Open(name string, each func(*File) error) (*Source, error) {
 	return s, s.Each(func(string) bool { return true }, each)
 }
 
-// Each goes through the files whose parts are wanted. An archive that has any is read once.
+// Each visits the files whose parts are wanted. It reads an archive that has any of them only once.
 func (s *Source) Each(wanted func(part string) bool, visit func(*File) error) error {
 	w := &walker{source: s, skip: func(string, bool, string) {}}
 	w.archive = func(f *File) bool {

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// survey reads the files whose import depends on all of their rows, before any row is sent: a
-// CSV file needs a type for each column, and a class of the app's own may turn out to hold accounts.
+// survey reads the files whose import depends on all of their rows, before any row is sent. A CSV file needs a type
+// for each column, and an app-defined class may turn out to hold accounts.
 func (s *Source) survey(wanted func(*Entry) bool) error {
 	needs := func(e *Entry) bool {
 		return wanted(e) && e.Part != "" && e.Class != "" && (e.content.format == csvFormat || mayLeak(e))
@@ -59,7 +59,7 @@ func (found secrets) inLine(l *Line) error {
 	found.inRow(func(column string) (text string) {
 		for name, value := range jsontext.Members(l.Text) {
 			if string(name) == column {
-				_ = json.Unmarshal(value, &text) // then it is no secret
+				_ = json.Unmarshal(value, &text) // any other value is not a secret
 			}
 		}
 		return text
@@ -81,8 +81,8 @@ func (found secrets) inRow(text func(column string) string) {
 	}
 }
 
-// protect keeps the secrets in a file from becoming readable with the app key. Only the class's
-// own exported permissions can open them, as they did at LeanCloud.
+// protect prevents the secrets in a file from becoming readable with the app key. Only the class's own exported
+// permissions can expose them, as they did at LeanCloud.
 func (set *Set) protect(e *Entry, columns []string) {
 	list := strings.Join(columns, ", ")
 	s := set.schemas[e.Class]

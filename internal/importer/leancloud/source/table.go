@@ -23,7 +23,7 @@ type table struct {
 	samples samples
 }
 
-// headerError is why a whole table is not read.
+// headerError is an error that prevents a whole table from being read.
 type headerError struct{ error }
 
 var columnName = regexp.MustCompile(`^[\pL\pN_]+$`)
@@ -31,7 +31,7 @@ var columnName = regexp.MustCompile(`^[\pL\pN_]+$`)
 // openTable reads up to the header. LeanCloud's own CSV format has a row of types above it.
 func (f *File) openTable(text io.Reader) (*table, error) {
 	r := bufio.NewReaderSize(text, bufferSize)
-	head, _ := r.Peek(bufferSize) // an error comes again
+	head, _ := r.Peek(bufferSize) // the next read returns any error again
 	delimiter, found := findDelimiter(head)
 	t := &table{csvReader: &csvReader{r: r, delimiter: delimiter}, types: f.source.set.columns(f.entry.Class)}
 	maps.Copy(t.types, f.entry.inferred)
@@ -127,7 +127,7 @@ func parseTypeName(cell string) column {
 	return column{}
 }
 
-// each visits the records below the header, without repetitions of the header.
+// each visits the records below the header, and skips repetitions of the header.
 func (t *table) each(visit func(*record) error) error {
 	for {
 		rec, err := t.next()
@@ -164,7 +164,7 @@ func (f *File) tableRows(text io.Reader, visit func(*Line) error) error {
 	})
 }
 
-// row converts a record. An empty cell is a column that the object does not have.
+// row converts a record to JSON. An empty cell means that the object does not have the column.
 func (t *table) row(cells []string, l *Line) ([]byte, error) {
 	r := &row{}
 	for i, cell := range cells {
@@ -214,7 +214,7 @@ func (f *File) surveyTable(found secrets) error {
 		f.entry.skip(true, "%v", err)
 		return nil
 	}
-	if len(found) == 0 || f.entry.origin >= fromKnownName || f.source.set.options.InferTypes { // else its class is the first thing to ask
+	if len(found) == 0 || f.entry.origin >= fromKnownName || f.source.set.options.InferTypes { // otherwise the user must first name its class
 		f.entry.inferTypes(guesses, f.source.set.options.InferTypes)
 	}
 	if damaged(err) {
@@ -246,8 +246,8 @@ func (t *table) surveyRecord(rec *record, found secrets, guesses map[string]stri
 	}
 }
 
-// inferTypes adopts guessed types only if a person has allowed it. A wrong one may stay,
-// since a later import merges rows with the same updatedAt and does not replace them.
+// inferTypes adopts guessed types only if the user has allowed it. A wrong type may be permanent, since a later
+// import merges rows with the same updatedAt instead of replacing them.
 func (e *Entry) inferTypes(guesses map[string]string, allowed bool) {
 	var list []string
 	for _, name := range slices.Sorted(maps.Keys(guesses)) {

@@ -45,14 +45,15 @@ func (set *Set) findUnreadRules() {
 	}
 }
 
-// isSchemaArchive goes by the archive's name, and by the files that could be read from it.
+// isSchemaArchive reports whether an archive holds schemas, judging by its name and by the files that could be read
+// from it.
 func (s *Source) isSchemaArchive(name string) bool {
 	inside := func(e *Entry) bool { return e.Schema && (name == "" || within(e.Name, name)) }
 	return namesSchema(path.Base(path.Join(s.Path, name))) || slices.ContainsFunc(s.Entries, inside)
 }
 
-// rulesIn reports whether a file's name or first bytes suggest that it has rules, and of which
-// class. The class is "" if they may be those of any.
+// rulesIn reports whether a file's name or first bytes suggest that it has rules, and for which class. The class is
+// "" if they may be for any class.
 func rulesIn(e *Entry) (class string, ok bool) {
 	stem, form := splitExtension(e.base())
 	class, kind := schemaName(stem)

@@ -20,7 +20,7 @@ import (
 // Its API wraps that in {"errno":0,"data":…}. At LeanCloud each table is the class of the same name.
 // The document is read as an archive with one member for each table.
 
-// isWaline reports whether a file is such an export, unless a person has named its class.
+// isWaline reports whether a file is such an export. It returns false if the user has named the file's class.
 func isWaline(f *File, r *bufio.Reader) bool {
 	const enough = 4096
 	start, _ := r.Peek(enough)
@@ -35,8 +35,8 @@ func isWaline(f *File, r *bufio.Reader) bool {
 		!slices.ContainsFunc(f.source.set.options.Classes, func(rule ClassRule) bool { return rule.matches(f.location()) })
 }
 
-// skipEmptyWaline refuses a file that has the name of Waline's export, but neither tables nor rows. A failed
-// download leaves one, which would otherwise be a class "waline".
+// skipEmptyWaline refuses a file that has the name of Waline's export, but neither tables nor rows. A failed download
+// leaves such a file, which would otherwise become a class "waline".
 func (s *Source) skipEmptyWaline() {
 	for _, e := range s.Entries {
 		if strings.EqualFold(e.Class, "waline") && e.origin == fromName && e.content.format == jsonFormat && !e.content.dataLike && !e.Schema {
@@ -60,7 +60,7 @@ func (u *unpacker) waline(r io.Reader) error {
 	return nil
 }
 
-// walineObject visits the tables in an object that lies under depth keys "data".
+// walineObject visits the tables in an object that is nested under depth keys named "data".
 func (u *unpacker) walineObject(d *document, depth int) error {
 	if d.next() != '{' || depth > maxPageDepth {
 		return tornError{errWalineSyntax}

@@ -24,7 +24,7 @@ import (
 
 const maxLine = 64 << 20 // bytes; a longer line is split
 
-// splitter passes on what is written to it, line by line.
+// splitter is a writer that passes its input to visit, line by line.
 type splitter struct {
 	visit  func(member string, line []byte)
 	member string
@@ -50,8 +50,8 @@ func (s *splitter) flush() {
 	s.line = s.line[:0]
 }
 
-// split visits every byte of a file in lines. An archive is gunzipped, and its headers and padding
-// are lines without a member.
+// split visits the whole content of a file, line by line. It decompresses an archive, and visits the archive's
+// headers and padding as lines without a member.
 func split(path string, archive bool, visit func(member string, line []byte)) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -87,7 +87,7 @@ func split(path string, archive bool, visit func(member string, line []byte)) er
 type lineIndex struct {
 	seed    maphash.Seed
 	hashes  []uint64
-	offsets []int64  // has one more, for the end
+	offsets []int64  // has an extra element for the end of the file
 	sorted  []uint32 // line numbers, by hash
 	next    int      // the line after the last match
 }
@@ -103,7 +103,7 @@ func indexLines(path string, archive bool, lines int64) (*lineIndex, error) {
 	return x, err
 }
 
-// find prefers the nearest copy after the last match, which keeps runs long.
+// find returns the offset of a line. It prefers the nearest copy after the last match, which keeps runs long.
 func (x *lineIndex) find(line []byte) (offset int64, ok bool) {
 	hash := maphash.Bytes(x.seed, line)
 	if x.next >= len(x.hashes) || x.hashes[x.next] != hash {
@@ -161,7 +161,7 @@ func writeDifference(w io.Writer, e *Entry, old, base string) error {
 	return errors.Join(err, out.Close())
 }
 
-// instruction copies a range of the new file, unless it has a line.
+// instruction either inserts its line or, if it has none, copies a range of the new file.
 type instruction struct {
 	from, length int64
 	member       string

@@ -32,21 +32,21 @@ const (
 
 // Entry says how Old is derived from New, or attaches a Mark to New.
 type Entry struct {
-	Format int     `json:"v"` // 0: the line is damaged
+	Format int     `json:"v"` // 0 if the line is damaged
 	Old    Version `json:"old,omitzero"`
 	New    Version `json:"new"`
 
-	Offset int64 `json:"offset,omitempty"` // of the difference
-	Length int64 `json:"length,omitempty"` // 0: there is none, because New begins with Old
-	Whole  bool  `json:"whole,omitempty"`  // the difference needs nothing of New
+	Offset int64 `json:"offset,omitempty"` // the offset of the difference
+	Length int64 `json:"length,omitempty"` // 0 if there is no difference, because Old is a prefix of New
+	Whole  bool  `json:"whole,omitempty"`  // the difference needs nothing from New
 
 	Tar  string    `json:"tar,omitempty"` // SHA-256 of Old after gunzip, if two archives were compared in that form
-	Time time.Time `json:"time,omitzero"` // of Old, as given to Retire
+	Time time.Time `json:"time,omitzero"` // when Old was made, as passed to Retire
 
 	Mark json.RawMessage `json:"mark,omitempty"`
 }
 
-// Disk is how a writer reaches the disk. A reader needs none.
+// Disk holds the hooks that a writer needs. A reader can pass the zero value.
 type Disk struct {
 	Step func(what string) error // called before each change, so that tests can crash there
 	Sync func(*os.File) error
@@ -119,7 +119,7 @@ func decodeEntry(line []byte) (e Entry) {
 	return e
 }
 
-// Replace renames the synced file staged to name, and keeps what name had.
+// Replace renames the synced file staged to name, and keeps the previous content of name in the history.
 func (l *Log) Replace(name, staged string) error {
 	if err := l.keep(name, staged, name, time.Time{}); err != nil {
 		return err
@@ -181,7 +181,7 @@ func (l *Log) Appended(now Version) error {
 		return nil
 	}
 	e := Entry{New: now}
-	for _, v := range []Version{last.New, last.Old} { // the second, if a crash has prevented the rename
+	for _, v := range []Version{last.New, last.Old} { // last.Old applies if a crash has prevented the rename
 		if v.File != now.File {
 			continue
 		}
@@ -219,8 +219,8 @@ func (l *Log) commit(e Entry) error {
 	return errors.Join(err, l.refresh())
 }
 
-// endOfDifferences returns where the next difference goes. It overwrites only a torn member: whole
-// ones without an entry may be all that a damaged journal has left.
+// endOfDifferences returns the offset for the next difference. Only a torn gzip member is overwritten. Complete
+// members without an entry are kept, because they may be all that is left after damage to the journal.
 func (l *Log) endOfDifferences() int64 {
 	info, err := os.Stat(l.at(differencesFile))
 	if err != nil || info.Size() <= l.used {
@@ -242,7 +242,7 @@ func (l *Log) endOfDifferences() int64 {
 	return info.Size()
 }
 
-// append durably replaces what a file has after an offset, and returns the number of bytes written.
+// append durably replaces the content of a file after an offset, and returns the number of bytes written.
 func (l *Log) append(name string, offset int64, write func(io.Writer) error) (int64, error) {
 	if err := os.MkdirAll(l.at(Dir), 0o700); err != nil {
 		return 0, err
@@ -264,7 +264,7 @@ func (l *Log) append(name string, offset int64, write func(io.Writer) error) (in
 		return 0, err
 	}
 	if err := l.disk.Step("append " + name); err != nil {
-		return 0, errors.Join(err, f.Truncate((offset+end)/2)) // as a crash leaves it
+		return 0, errors.Join(err, f.Truncate((offset+end)/2)) // simulate a torn write
 	}
 	if offset == 0 {
 		err = l.syncDirs(name)

@@ -14,7 +14,7 @@ import (
 	"sort"
 )
 
-// ErrDamaged means that the directory no longer has all that a version is derived from.
+// ErrDamaged means that the directory no longer has everything that is needed to restore a version.
 var ErrDamaged = errors.New("the history is damaged")
 
 // Restore writes a version to w, and verifies it. An archive that was replaced is compressed again,
@@ -35,7 +35,7 @@ func (l *Log) Restore(w io.Writer, v Version, scratch string) error {
 		return err
 	}
 	defer r.spool.Close()
-	_ = os.Remove(r.spool.Name()) // it lives until it is closed
+	_ = os.Remove(r.spool.Name()) // the open file stays usable until it is closed
 	r.out = bufio.NewWriter(r.spool)
 	if path[0].Tar != "" && base != nil {
 		if err := r.unzipBase(); err != nil {
@@ -55,7 +55,7 @@ func (l *Log) Restore(w io.Writer, v Version, scratch string) error {
 
 const maxSearches = 20 // for a file that a writer keeps replacing
 
-// locate returns the entries that lead from a version to an open file. That is nil if they need none.
+// locate returns the entries that lead from a version to an open file. The file is nil if the entries need none.
 func (l *Log) locate(v Version) (path []*Entry, base *os.File, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -136,7 +136,7 @@ func (l *Log) search(v Version) ([]*Entry, *os.File, error) {
 type layout []extent
 
 type extent struct {
-	end     int64 // in the version; it begins where the previous one ends
+	end     int64 // the offset in the version; each extent begins where the previous one ends
 	from    int64
 	spooled bool
 }
@@ -156,7 +156,7 @@ func (l layout) add(from, length int64, spooled bool) layout {
 	return append(l, extent{l.start(len(l)) + length, from, spooled})
 }
 
-// through replaces the ranges of the later version by what that consists of.
+// through resolves the ranges that refer to the later version, using that version's layout.
 func (l layout) through(later layout) (out layout) {
 	for i, e := range l {
 		from, to := e.from, e.from+e.end-l.start(i)
@@ -191,7 +191,7 @@ func (r *restoration) unzipBase() error {
 	return err
 }
 
-// combine works by halves. One difference after the other would take quadratic time.
+// combine composes differences by divide and conquer. Applying them one after another would take quadratic time.
 func (r *restoration) combine(path []*Entry) (ranges layout, err error) {
 	if half := len(path) / 2; half > 0 {
 		if ranges, err = r.combine(path[:half]); err != nil {

@@ -13,7 +13,7 @@ import (
 
 const maxSize = 1 << 60 // bytes; a sum of a few sizes does not overflow
 
-// Version identifies a content of a file.
+// Version identifies one content of a file.
 type Version struct {
 	File   string `json:"file"` // in the directory, with slashes
 	Size   int64  `json:"size"`
@@ -48,7 +48,7 @@ func (l *Log) Measure(name string, limit int64) (Version, error) {
 	return Version{File: name, Size: d.size, Lines: d.lines, SHA256: d.sum()}, err
 }
 
-// prefixes returns the versions with which a file begins. It reads the file once.
+// prefixes reports which of the candidates are a prefix of a file. It reads the file once.
 func prefixes(f io.Reader, candidates []Version) (map[Version]bool, error) {
 	slices.SortFunc(candidates, func(a, b Version) int { return cmp.Compare(a.Size, b.Size) })
 	found, d := map[Version]bool{}, newDigest()

@@ -1,8 +1,8 @@
-// Package withheld records which rows a cluster has withheld from a fetched directory, so that neither
-// the directory's loss guard nor an import takes them for deleted.
+// Package withheld records which rows a cluster has withheld from a fetched directory, so that neither the
+// directory's loss guard nor an import treats them as deleted.
 //
-// The file is a log of changes: "+" or "-" and a digest, since the id of a direct chat names its users.
-// A row that is deleted while it is withheld stays in the set.
+// The file is a log of changes. Each line is "+" or "-" followed by a digest. It does not hold IDs, because the ID of
+// a direct chat names its users. A row that is deleted while it is withheld stays in the set.
 package withheld
 
 import (
@@ -24,11 +24,11 @@ import (
 // File is the log's name in a fetched directory. The number is the version of the format.
 const File = "earlier/withheld-1"
 
-// The kinds of rows. That of an object is its class.
+// The kinds of rows. The kind of an object is its class.
 const (
 	Conversation = "_Conversation"
 	Message      = "a message"
-	Client       = "a client" // in a conversation's list; they may have no account
+	Client       = "a client" // a user in a conversation's list, who may have no account
 )
 
 // Set is the state at the end of a log. It is safe for concurrent use.
@@ -56,7 +56,7 @@ func Read(dir string) (*Set, error) {
 		} else if err != nil {
 			return nil, err
 		}
-		if len(line) != len("+0123456789abcdef\n") { // a crash has torn it, and its page is read again
+		if len(line) != len("+0123456789abcdef\n") { // a torn line from a crash; its page is fetched again
 			continue
 		}
 		if row, err := strconv.ParseUint(line[1:17], 16, 64); err == nil {

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// newGuard keeps this machine's neighbours out of the directory: users of an app write
-// the URLs of its files. The operator has named the servers, and a proxy is where he says.
+// newGuard returns a dialer that refuses private addresses, because an app's users control the URLs of its files. It
+// allows the servers that the operator has named, and any configured proxy.
 func newGuard(servers ...string) *outbound.Dialer {
 	for _, scheme := range []string{"http", "https"} {
 		r := &http.Request{URL: &url.URL{Scheme: scheme, Host: "files.example.org"}}

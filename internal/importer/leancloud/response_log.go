@@ -11,30 +11,30 @@ import (
 	"time"
 )
 
-// answersDir has the answer logs. No version of the import reads below earlierDir.
-const answersDir = earlierDir + "answers/"
+// responsesDir holds the response logs. No release imports rows from below earlierDir.
+const responsesDir = earlierDir + "answers/"
 
-// answerLog is an append-only file with the server's latest answer to each question of a list, and
-// its time. The list is rendered from it, so questions can be repeated singly and in any order
-// while their source changes. Losing the log only costs requests.
-type answerLog struct {
+// responseLog is an append-only file with the server's latest response to each lookup of a list, and the response's
+// time. The list is rendered from the log, so lookups can be repeated individually and in any order while their
+// source changes. Losing the log only costs requests.
+type responseLog struct {
 	dir     *folder
 	name    string
 	file    *os.File
 	size    int64 // including pending
 	pending bytes.Buffer
-	failure error // of the disk; nothing is written after one
+	failure error // a disk error; nothing is written after one
 
 	finished   *names[*logged]
 	unfinished map[string]*logged
 }
 
-// record is one line of the log: an answer, or some pages of one.
+// record is one line of the log. It holds a whole response, or some pages of one.
 type record struct {
 	Key       string            `json:"key"`
 	Version   uint64            `json:"version,omitempty"`
 	Asked     time.Time         `json:"asked"`
-	Continues bool              `json:"continues,omitempty"` // the key's previous record
+	Continues bool              `json:"continues,omitempty"` // it continues the key's previous record
 	Lines     []json.RawMessage `json:"lines,omitempty"`
 	Next      *cursor           `json:"next,omitempty"`
 	Requests  int64             `json:"requests,omitempty"`
@@ -46,19 +46,19 @@ type loggedRefusal struct {
 	Text     string `json:"text"`
 	Gone     bool   `json:"gone,omitempty"`
 	Unserved bool   `json:"unserved,omitempty"`
-	Local    bool   `json:"local,omitempty"` // of our own making, as for a dead file: it says nothing about other questions
+	Local    bool   `json:"local,omitempty"` // raised by this program, as for a dead file, so it says nothing about other lookups
 }
 
-// logged is the index entry of an answer.
+// logged is the index entry of a response.
 type logged struct {
-	version  uint64
-	asked    time.Time // no later than its first request
-	records  []span
-	next     *cursor
-	requests int64
-	checksum uint64 // of its lines
-	unsure   bool   // it may lack entries
-	refusal  *loggedRefusal
+	version   uint64
+	requested time.Time // no later than its first request
+	records   []span
+	next      *cursor
+	requests  int64
+	checksum  uint64 // of its lines
+	unsure    bool   // the response may lack entries
+	refusal   *loggedRefusal
 }
 
 type span struct{ offset, length int64 }
@@ -70,9 +70,9 @@ func checksum(sum uint64, texts ...json.RawMessage) uint64 {
 	return sum
 }
 
-// openAnswers reads the log of a list, and cuts it off at the first damaged record.
-func (d *folder) openAnswers(list string) (*answerLog, error) {
-	l := &answerLog{dir: d, name: answersDir + list + ".log", finished: newNames[*logged](), unfinished: map[string]*logged{}}
+// openResponses reads the log of a list, and truncates it at the first damaged record.
+func (d *folder) openResponses(list string) (*responseLog, error) {
+	l := &responseLog{dir: d, name: responsesDir + list + ".log", finished: newNames[*logged](), unfinished: map[string]*logged{}}
 	damaged := errors.New("damaged")
 	err := d.lines(l.name, 0, func(next int64, line []byte) error {
 		var r record
@@ -94,10 +94,10 @@ func (d *folder) openAnswers(list string) (*answerLog, error) {
 	return l, nil
 }
 
-func (l *answerLog) index(r *record, length int64) {
+func (l *responseLog) index(r *record, length int64) {
 	a := l.unfinished[r.Key]
 	if !r.Continues {
-		a = &logged{version: r.Version, asked: r.Asked}
+		a = &logged{version: r.Version, requested: r.Asked}
 	}
 	a.records = append(a.records, span{l.size, length})
 	a.next, a.unsure, a.refusal = r.Next, r.Unsure, r.Refusal
@@ -109,14 +109,14 @@ func (l *answerLog) index(r *record, length int64) {
 	}
 }
 
-// get returns the latest whole answer to a question, or nil.
-func (l *answerLog) get(key string) *logged {
+// get returns the latest complete response to a lookup, or nil.
+func (l *responseLog) get(key string) *logged {
 	a, _ := l.finished.get(key)
 	return a
 }
 
 // add appends a record. It is durable after flush.
-func (l *answerLog) add(r *record) {
+func (l *responseLog) add(r *record) {
 	before := l.pending.Len()
 	e := json.NewEncoder(&l.pending)
 	e.SetEscapeHTML(false)
@@ -124,7 +124,7 @@ func (l *answerLog) add(r *record) {
 	l.index(r, int64(l.pending.Len()-before))
 }
 
-func (l *answerLog) flush() error {
+func (l *responseLog) flush() error {
 	if l.failure == nil && l.pending.Len() > 0 {
 		l.failure = l.dir.append(l.file, l.name, l.pending.Bytes())
 	}
@@ -132,8 +132,8 @@ func (l *answerLog) flush() error {
 	return l.failure
 }
 
-// read visits the lines of an answer, about a page at a time.
-func (l *answerLog) read(a *logged, visit func([]json.RawMessage) error) error {
+// read visits the lines of a response, about one page at a time.
+func (l *responseLog) read(a *logged, visit func([]json.RawMessage) error) error {
 	for _, s := range a.records {
 		var r record
 		if err := json.NewDecoder(io.NewSectionReader(l.file, s.offset, s.length)).Decode(&r); err != nil {
@@ -146,11 +146,11 @@ func (l *answerLog) read(a *logged, visit func([]json.RawMessage) error) error {
 	return nil
 }
 
-// compact drops superseded answers and those to former questions, once they are half of the
-// log. Nothing can be added afterwards.
-func (l *answerLog) compact(all questions) error {
+// compact drops superseded responses and the responses to obsolete lookups, once they make up half of the log.
+// Nothing can be added afterwards.
+func (l *responseLog) compact(all lookups) error {
 	var live []span
-	err := all(func(q question) error {
+	err := all(func(q lookup) error {
 		for _, a := range []*logged{l.get(q.key), l.unfinished[q.key]} {
 			if a != nil {
 				live = append(live, a.records...)
