@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -14,7 +15,8 @@ import (
 const root = "../.."
 
 func TestAliasesAreCurrent(t *testing.T) {
-	for old, aliases := range parseTable(table) {
+	packages := parseTable(table)
+	for old, aliases := range packages {
 		want, err := generate(root, old, aliases)
 		if err != nil {
 			t.Fatal(err)
@@ -22,7 +24,9 @@ func TestAliasesAreCurrent(t *testing.T) {
 		if got, _ := os.ReadFile(filepath.Join(root, old, "deprecated.go")); !bytes.Equal(got, want) {
 			t.Errorf("%s is stale: run go run ./internal/aliasgen", old)
 		}
-		if files, _ := os.ReadDir(filepath.Join(root, old)); len(files) != 1 {
+		files, _ := os.ReadDir(filepath.Join(root, old))
+		files = slices.DeleteFunc(files, func(f fs.DirEntry) bool { return packages[old+"/"+f.Name()] != nil }) // nested old packages
+		if len(files) != 1 {
 			t.Errorf("%s has %d files, want only the generated one", old, len(files))
 		}
 	}

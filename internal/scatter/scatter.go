@@ -189,4 +189,3 @@ func SpanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 	}
 	return wire.SlotRange{}
 }
-

@@ -2,7 +2,6 @@ package loader
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -33,9 +32,9 @@ func (c *conversationRow) note(format string, args ...any) {
 
 // readConversation parses a row. The parameter now is in Unix milliseconds.
 func readConversation(text []byte, now int64) (*conversationRow, error) {
-	var o object
-	if err := json.Unmarshal(text, &o); err != nil {
-		return nil, fmt.Errorf("it is no object: %w", err)
+	o, err := parseObject(text)
+	if err != nil {
+		return nil, err
 	}
 	c := &conversationRow{listsMembers: o.has(leandoc.ColumnMembers), listsQuiet: o.has(leandoc.ColumnMuted)}
 	var temporary bool
@@ -46,7 +45,6 @@ func readConversation(text []byte, now int64) (*conversationRow, error) {
 	if err := cmp.Or(c.readTimes(o, now), c.readKind(o, temporary), c.readUsers(o)); err != nil {
 		return nil, err
 	}
-	var err error
 	if c.Name, c.Properties, err = attributes(o, text); err != nil {
 		return nil, err
 	}

@@ -5,12 +5,22 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/quorate/quorate/wire"
 )
 
 // object is a JSON object. Unlike the fields of a struct, its column names match case-sensitively.
 type object map[string]json.RawMessage
+
+// parseObject parses a line that must be a JSON object. The decoder's error names the Go type. Reports group lines by
+// that text, so it keeps the package name that nodes of earlier releases send.
+func parseObject(text []byte) (o object, _ error) {
+	if err := json.Unmarshal(text, &o); err != nil {
+		return nil, fmt.Errorf("it is no object: %s", strings.Replace(err.Error(), "loader.object", "intake.object", 1))
+	}
+	return o, nil
+}
 
 func (o object) text(column string) string {
 	var s string

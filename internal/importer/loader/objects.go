@@ -30,9 +30,9 @@ type objects struct {
 
 // readRow parses an object of a class.
 func (t *objects) readRow(class string, text []byte) (*merge.Row, error) {
-	var o object
-	if err := json.Unmarshal(text, &o); err != nil {
-		return nil, fmt.Errorf("it is no object: %w", err)
+	o, err := parseObject(text)
+	if err != nil {
+		return nil, err
 	}
 	row, err := merge.ReadRow(data.Place{App: t.app, Class: class}, merge.Values(o))
 	if err != nil {

@@ -45,9 +45,9 @@ type member struct {
 }
 
 func (t *objects) readMember(text []byte) (owner data.Place, m member, err error) {
-	var o object
-	if err := json.Unmarshal(text, &o); err != nil {
-		return owner, m, fmt.Errorf("it is no object: %w", err)
+	o, err := parseObject(text)
+	if err != nil {
+		return owner, m, err
 	}
 	item := o.object("item")
 	owner = data.Place{App: t.app, Class: o.text("class"), ID: o.text(leandoc.ColumnID)}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/quorate/quorate/internal/importer/merge"
@@ -59,9 +58,9 @@ func (t *taking) threads(ctx context.Context, items []json.RawMessage, compare b
 }
 
 func readThread(text []byte) (thread, line, error) {
-	var o object
-	if err := json.Unmarshal(text, &o); err != nil {
-		return thread{}, line{}, fmt.Errorf("it is no object: %w", err)
+	o, err := parseObject(text)
+	if err != nil {
+		return thread{}, line{}, err
 	}
 	if o["conv"] != nil {
 		return readSaid(o)

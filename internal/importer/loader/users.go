@@ -73,9 +73,9 @@ func (o object) object(column string) (inner object) {
 }
 
 func readUser(part string, text []byte) (userLine, error) {
-	var o object
-	if err := json.Unmarshal(text, &o); err != nil {
-		return userLine{}, fmt.Errorf("it is no object: %w", err)
+	o, err := parseObject(text)
+	if err != nil {
+		return userLine{}, err
 	}
 	user, l, err := readers[part](o)
 	if err != nil {
