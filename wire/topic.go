@@ -29,11 +29,24 @@ const (
 // A topic must hash to the same slot as its community, and [SlotOf] cannot change. So the ID ends with the lowest nonce
 // that makes the whole ID hash to that slot. Finding it takes 65,536 hashes on average.
 func TopicID(app AppID, community ConversationID, key string) ConversationID {
+	sum := sha256.Sum256([]byte(key))
+	return topicID(app, community, hex.EncodeToString(sum[:topicKeyChars/2]))
+}
+
+// MovedTopicID returns the ID that a topic with the same key has in another app or community. It returns "" if the ID
+// is not a topic's, or if the community's ID is too long.
+func MovedTopicID(app AppID, community, topic ConversationID) ConversationID {
+	if topic.Community() == "" {
+		return ""
+	}
+	return topicID(app, community, string(topic[len(topic)-topicKeyChars-topicNonceChars:][:topicKeyChars]))
+}
+
+func topicID(app AppID, community ConversationID, hashedKey string) ConversationID {
 	if len(community) > MaxCommunityIDBytes {
 		return ""
 	}
-	slot, sum := SlotOf(app, string(community)), sha256.Sum256([]byte(key))
-	hashed := hex.AppendEncode([]byte(string(app)+"\x00"+string(community)+topicMark), sum[:topicKeyChars/2])
+	slot, hashed := SlotOf(app, string(community)), []byte(string(app)+"\x00"+string(community)+topicMark+hashedKey)
 	prefix := len(hashed)
 	for nonce := range 1 << (4 * topicNonceChars) {
 		hashed = hex.AppendEncode(hashed[:prefix], []byte{byte(nonce >> 16), byte(nonce >> 8), byte(nonce)})

@@ -98,19 +98,19 @@ func TestKeyAndTombstone(t *testing.T) {
 }
 
 func TestMapIDs(t *testing.T) {
-	got := &Message{InConversation: InConversation{"c"}, ID: "m", Text: "t", Targets: []wire.UserID{"a"}, Pin: &Pin{By: "b"}}
+	got := &Message{InConversation: InConversation{"c"}, ID: "m", Text: "t", Targets: []wire.UserID{"a"}, Call: &Call{Invitees: []Invitee{{User: "b"}}}}
 	MapIDs(got, IDMapper{
 		User:    func(id wire.UserID) wire.UserID { return "u" + id },
 		Message: func(id wire.MessageID) wire.MessageID { return "m" + id },
 	})
-	want := &Message{InConversation: InConversation{"c"}, ID: "mm", Text: "t", Targets: []wire.UserID{"ua"}, Pin: &Pin{By: "ub"}}
+	want := &Message{InConversation: InConversation{"c"}, ID: "mm", Text: "t", Targets: []wire.UserID{"ua"}, Call: &Call{Invitees: []Invitee{{User: "ub"}}}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
 
 func FuzzParse(f *testing.F) {
-	f.Add([]byte(message + `,"text":"\ud83d\ude00","files":[{"path":"a"}],"pin":{"by":7}}`))
+	f.Add([]byte(message + `,"text":"\ud83d\ude00","files":[{"path":"a"}],"call":{"missed":[7]}}`))
 	f.Add([]byte(`{"type":"user","id":"u","properties":{"a":[1, {}]}}`))
 	f.Fuzz(func(t *testing.T, line []byte) {
 		r, err := Parse(line)

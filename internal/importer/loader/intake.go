@@ -26,7 +26,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The parts that can be taken.
+// The parts of a LeanCloud import. See also [Records].
 const (
 	Conversations = "conversations" // objects of the class _Conversation
 	Subscribers   = "subscribers"   // of services: {"conversation","item":{"subscriber","timestamp"}}
@@ -43,24 +43,22 @@ const (
 	Files         = "files"         // {"objectId","size"}: says of which files the content is missing, and takes nothing
 )
 
-// The limits of a batch. In a large one more messages of each conversation come together,
-// and one command has room for many.
+// The limits of a batch. A large batch has more messages of each conversation, so its commands are fuller.
 const (
 	MaxItems = 10_000
 	MaxBytes = 4 << 20
 )
 
-// Batch is lines of one part, in the order in which they are to be taken.
+// Batch holds lines of one part, in the order in which they must be imported.
 type Batch struct {
 	Part  string            `json:"part"`
 	Class string            `json:"class,omitempty"` // of objects
 	Items []json.RawMessage `json:"items"`
 
-	// Compare changes nothing: what would be added or changed is counted so, with a
-	// remark.
+	// Compare makes the batch a dry run. The answer counts what would be added or changed.
 	Compare bool `json:"compare,omitempty"`
 
-	// Known are the items that an earlier import has taken. Their objects are repaired if they
+	// Known are the items that an earlier import has stored. Their objects are repaired if they
 	// exist, but one that was deleted here is not created again.
 	Known []int `json:"known,omitempty"`
 
@@ -87,16 +85,19 @@ type Batch struct {
 	Keep loss.Kind `json:"keep,omitempty"`
 	// Tally is what OpTally stores. The node sets a missing Since.
 	Tally loss.Tally `json:"tally,omitzero"`
+
+	// AppendOlder appends messages of [Records] that are older than the last message of their conversation. Without it
+	// they are refused.
+	AppendOlder bool `json:"appendOlder,omitempty"`
 }
 
-// UsesSettings tells whether the app's settings decide what the batch stores: the URLs of files,
+// UsesSettings reports whether the app's settings decide what the batch stores: the URLs of files,
 // and the rules of new conversations.
 func (b *Batch) UsesSettings() bool {
 	return b.Op == OpFileURLs || len(b.Items) > 0 && (b.Part == Conversations || b.Part == Objects && b.Class == files.Class)
 }
 
-// Encode returns the batch as JSON. Its items are taken as they are, which json.Marshal would
-// read once more.
+// Encode returns the batch as JSON. It copies the items unchanged, whereas json.Marshal would parse them again.
 func (b *Batch) Encode() ([]byte, error) {
 	empty := *b
 	empty.Items = []json.RawMessage{}
@@ -119,20 +120,20 @@ func (b *Batch) Encode() ([]byte, error) {
 	return append(append(all, ']'), tail...), nil
 }
 
-// Answer says what came of a batch.
+// Answer is the result of a batch.
 type Answer struct {
 	Added   int      `json:"added"`
-	There   int      `json:"there"`             // it was there, and nothing new was said of it
-	Changed int      `json:"changed"`           // it was there, and is as the batch says now
+	There   int      `json:"there"`             // it already existed, and is unchanged
+	Changed int      `json:"changed"`           // it already existed, and was updated
 	Remarks []Remark `json:"remarks,omitempty"` // by item
 
-	// Again are the items whose shards could not answer now: they are to be brought again.
+	// Again lists the items whose shards were unavailable. The client must send them again.
 	Again []int `json:"again,omitempty"`
 
-	// Place is another one once something that was taken may be lost.
+	// Place identifies the destination. It changes when imported data may have been lost.
 	Place string `json:"place,omitempty"`
 
-	// Revision is that of the node's import rules: see [Revision].
+	// Revision is the version of the node's import rules: see [Revision].
 	Revision int `json:"revision,omitempty"`
 
 	Entries []Entry  `json:"entries,omitempty"` // of OpList
@@ -166,9 +167,14 @@ type Answer struct {
 	Expired int        `json:"expired,omitempty"` // of OpRetract: see [Origin.Expires]
 
 	Protects bool `json:"protects,omitempty"` // the node knows OpProtected
+
+	// Outcomes has one letter for each item of [Records]: see [OutcomeAdded].
+	Outcomes string `json:"outcomes,omitempty"`
+	// RecordsApp is the app's id, in the answer to an empty batch. It is empty below [RecordsLevel].
+	RecordsApp wire.AppID `json:"recordsApp,omitempty"`
 }
 
-// Revision grows when nodes take more of a line than before, so that such lines are sent again.
+// Revision grows when nodes import more of a line than before, so that such lines are sent again.
 // Nodes that answer without one have revision 1.
 const Revision = 2
 
@@ -177,25 +183,25 @@ const MergeRevision = 3
 
 // Remark is about one item of a batch.
 type Remark struct {
-	Item  int    `json:"item"` // its place in the batch, from 0 on
+	Item  int    `json:"item"` // its index in the batch
 	Taken bool   `json:"taken,omitempty"`
-	Text  string `json:"text"` // why it was not taken or, if it was, what was not
+	Text  string `json:"text"` // why it was not imported or, with Taken, which part of it was not
 }
 
-// Host brings commands and questions to their shards.
+// Host routes commands and queries to their shards.
 type Host interface {
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 	// Millis is the wall time in milliseconds since 1970.
 	Millis() int64
 	Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error)
-	// Objects are those of all apps.
+	// Objects returns the object store of all apps.
 	Objects() data.Store
 }
 
-// ErrBatch is the cause when a batch is not one.
+// ErrBatch is the cause of the error for an invalid batch.
 var ErrBatch = errors.New("intake: want a part that can be taken, and up to 10,000 items")
 
-// Take takes a batch into an app.
+// Take imports a batch into an app.
 func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, error) {
 	if len(b.Items) > MaxItems {
 		return nil, fmt.Errorf("%w: there are %d", ErrBatch, len(b.Items))
@@ -255,7 +261,7 @@ func (t *taking) items(ctx context.Context, b *Batch) {
 	}
 }
 
-// taking is a batch that is being taken.
+// taking is the state of one batch while it is imported.
 type taking struct {
 	host  Host
 	app   wire.AppID
@@ -279,7 +285,7 @@ func (t *taking) remark(item int, taken bool, format string, args ...any) {
 	t.answer.Remarks = append(t.answer.Remarks, Remark{Item: item, Taken: taken, Text: fmt.Sprintf(format, args...)})
 }
 
-// count adds to what came of the batch.
+// count adds to the counts in the answer.
 func (t *taking) count(added, there, changed int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -289,13 +295,13 @@ func (t *taking) count(added, there, changed int) {
 func newToken() kernel.Token { return kernel.Token{Random: rand.Text()} }
 
 const (
-	sideBySide = 256 // commands under way for one batch
+	sideBySide = 256 // concurrent commands of one batch
 	firstPause = 50 * time.Millisecond
 	mostPause  = time.Second
 )
 
-// change has a command carried out, and tries again while its shard cannot. Its token
-// gives it the first answer, if that was lost on the way. An error may be [unfit].
+// change proposes a command, and retries while its shard is unavailable. The idempotency key makes a retry return the
+// first result. An error may be [unfit].
 func (t *taking) change(ctx context.Context, c kernel.Command) (kernel.Result, error) {
 	h := kernel.Header{App: t.app, Token: newToken()}
 	retry := backoff.Policy{First: firstPause, Max: mostPause}
@@ -317,11 +323,10 @@ func (t *taking) change(ctx context.Context, c kernel.Command) (kernel.Result, e
 	}
 }
 
-// unfit tells whether an error would come again: something in a command or question is
-// what no node takes.
+// unfit reports whether an error is permanent, because the command or query is invalid.
 func unfit(err error) bool { return err != nil && wire.CodeOf(err) == wire.CodeInvalid }
 
-// failed notes items that could not be done: now or, if they are unfit, ever.
+// failed records items that must be sent again or, after an [unfit] error, are refused.
 func (t *taking) failed(err error, items ...int) {
 	if unfit(err) {
 		for _, i := range items {

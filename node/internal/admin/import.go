@@ -47,7 +47,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		nextImport = h.host.Millis()
 		batch.AssignImport(nextImport)
 	}
-	if !cluster.KnowsMerge(h.meta.Table()) || batch.Import != 0 && nextImport == 0 {
+	if !h.supports(&batch) {
 		rw.Header().Set(adminapi.HeaderDone, "no")
 		httpjson.Error(rw, http.StatusServiceUnavailable, errImportDuringUpgrade)
 		return
@@ -77,8 +77,18 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		result.Protects, result.Restrictions = true, screening.Restrictions(app.Settings)
 		result.FileSettings = app.Settings["files.url"] + " " + app.Settings["files.domains"]
 	}
+	if len(batch.Items) == 0 && cluster.Knows(h.meta.Table(), loader.RecordsLevel) {
+		result.RecordsApp = app.ID
+	}
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
+}
+
+// supports reports whether the cluster's format level is high enough for a batch.
+func (h *Import) supports(b *loader.Batch) bool {
+	table := h.meta.Table()
+	return cluster.KnowsMerge(table) && (b.Import == 0 || cluster.Knows(table, loader.UndoLevel)) &&
+		(b.Part != loader.Records || cluster.Knows(table, loader.RecordsLevel))
 }
 
 // destinationID returns a string that identifies the destination of an import: the app, and the disks that hold its
