@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/internal/scatter"
@@ -81,6 +82,7 @@ var (
 	_ frontend.AppURLs                    = frontendHost{}
 	_ frontend.BackgroundSubmitter        = frontendHost{}
 	_ frontend.SlotRouter                 = frontendHost{}
+	_ loader.SlotRouter                   = frontendHost{}
 	_ scatter.Divider                     = frontendHost{}
 
 	_ leanrest.Host                           = restHost{}

@@ -104,14 +104,14 @@ func listChat(kind state.LedgerQuery) func(*taking, context.Context, *Batch) ([]
 	}
 }
 
-// slotRouter is an optional extension of [Host] that queries the shard that owns a slot. A host
+// SlotRouter is an optional extension of [Host] that queries the shard that owns a slot. A host
 // without it must have a single shard.
-type slotRouter interface {
+type SlotRouter interface {
 	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
 }
 
 func (t *taking) askSlot(ctx context.Context, slot wire.Slot, r *ask.Request) (*ask.Answer, error) {
-	if router, ok := t.host.(slotRouter); ok {
+	if router, ok := t.host.(SlotRouter); ok {
 		return router.AskSlot(ctx, route.Query{Slot: slot, App: t.app}, r)
 	}
 	return t.host.Ask(ctx, t.app, "", "", r)
