@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/internal/scatter"
@@ -82,7 +81,6 @@ var (
 	_ frontend.AppURLs                    = frontendHost{}
 	_ frontend.BackgroundSubmitter        = frontendHost{}
 	_ frontend.SlotRouter                 = frontendHost{}
-	_ loader.SlotRouter                   = frontendHost{}
 	_ scatter.Divider                     = frontendHost{}
 
 	_ leanrest.Host                           = restHost{}

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/requests/attachments"
 	"github.com/quorate/quorate/shard/state"
@@ -18,9 +19,17 @@ const maxImportErasures = 4
 
 var errErasuresRunning = errors.New("other users are being erased")
 
+// ImportRouter is a [loader.Host] with the optional interfaces that the loader needs on a cluster of several shards.
+// [ImportHost] must embed all of them, or the loader's type assertions fail.
+type ImportRouter interface {
+	loader.Host
+	loader.SlotRouter
+	scatter.Divider
+}
+
 // ImportHost gives the loader the node's files and its eraser.
 type ImportHost struct {
-	loader.Host
+	ImportRouter
 
 	files *attachments.Service
 	erase func(context.Context, state.Erasure) (adminapi.Erased, error)
@@ -38,8 +47,8 @@ type importErasure struct {
 }
 
 // NewImportHost returns the host. spawn runs a task that the node cancels and waits for when it stops.
-func NewImportHost(host loader.Host, files *attachments.Service, erase func(context.Context, state.Erasure) (adminapi.Erased, error), spawn func(func(context.Context))) *ImportHost {
-	return &ImportHost{Host: host, files: files, erase: erase, spawn: spawn, erasures: map[state.Erasure]*importErasure{}}
+func NewImportHost(host ImportRouter, files *attachments.Service, erase func(context.Context, state.Erasure) (adminapi.Erased, error), spawn func(func(context.Context))) *ImportHost {
+	return &ImportHost{ImportRouter: host, files: files, erase: erase, spawn: spawn, erasures: map[state.Erasure]*importErasure{}}
 }
 
 // StoredFiles implements [loader.HistoryHost].
