@@ -65,7 +65,7 @@ func (o *Options) backfillBeforeRows(ctx context.Context) error {
 }
 
 func (o *Options) constrainedClasses(ctx context.Context) ([]string, error) {
-	a, err := o.askIndexes(ctx, &loader.Batch{})
+	a, err := o.requestIndexes(ctx, &loader.Batch{})
 	switch {
 	case errors.Is(err, ErrFinal) && strings.Contains(err.Error(), `the part is "indexes"`):
 		o.Say("warning: the cluster's version enforces no unique indexes or auto-increment columns: upgrade it, then import again")
@@ -89,7 +89,7 @@ func (o *Options) indexClass(ctx context.Context, class string, report *IndexRep
 		if err := o.listDuplicates(ctx, class, report); err != nil {
 			return err
 		}
-		if a, err := o.askIndexes(ctx, &loader.Batch{Class: class, Compare: true}); err != nil || !a.Indexes.Pending {
+		if a, err := o.requestIndexes(ctx, &loader.Batch{Class: class, Compare: true}); err != nil || !a.Indexes.Pending {
 			return err
 		}
 	}
@@ -103,7 +103,7 @@ func (o *Options) backfill(ctx context.Context, class string, rescan bool) error
 		if rescan && step == 1 {
 			b.Op = loader.OpRescan
 		}
-		if a, err := o.askIndexes(ctx, b); err != nil || !a.Indexes.Pending {
+		if a, err := o.requestIndexes(ctx, b); err != nil || !a.Indexes.Pending {
 			return err
 		}
 		if step%progressSteps == 0 {
@@ -115,7 +115,7 @@ func (o *Options) backfill(ctx context.Context, class string, rescan bool) error
 
 func (o *Options) listDuplicates(ctx context.Context, class string, report *IndexReport) error {
 	for b := (&loader.Batch{Class: class, Op: loader.OpList}); ; {
-		a, err := o.askIndexes(ctx, b)
+		a, err := o.requestIndexes(ctx, b)
 		if err != nil {
 			return err
 		}
@@ -132,7 +132,7 @@ func (o *Options) listDuplicates(ctx context.Context, class string, report *Inde
 	}
 }
 
-func (o *Options) askIndexes(ctx context.Context, b *loader.Batch) (a *loader.Answer, err error) {
+func (o *Options) requestIndexes(ctx context.Context, b *loader.Batch) (a *loader.Answer, err error) {
 	b.Part, b.Compare = loader.Indexes, b.Compare || o.Mode != Take
 	err = o.patiently(ctx, func() (bool, error) {
 		a, err = o.Send(ctx, b)

@@ -145,8 +145,8 @@ func (t *taking) differs(item int, text string) {
 	t.remark(item, true, "%s", text)
 }
 
-// columnsOfNames are the columns that identify the subject of a line.
-var columnsOfNames = []string{leandoc.ColumnID, "conversation", "cid", "conv", "role", "client", "from"} //nolint:gochecknoglobals // a table
+// subjectColumns are the columns that identify the subject of a line.
+var subjectColumns = []string{leandoc.ColumnID, "conversation", "cid", "conv", "role", "client", "from"} //nolint:gochecknoglobals // a table
 
 // Names returns the stored ID of the subject of a line, which must be a JSON object. For the part [Threads] it also
 // returns the user.
@@ -164,7 +164,7 @@ func Identify(part string, line []byte) (id, user string, revised bool) {
 	}
 	o := object{}
 	for name, value := range jsontext.Members(line) {
-		if slices.Contains(columnsOfNames, string(name)) {
+		if slices.Contains(subjectColumns, string(name)) {
 			o[string(name)] = value
 		}
 	}

@@ -63,7 +63,7 @@ func readThread(text []byte) (thread, line, error) {
 		return thread{}, line{}, err
 	}
 	if o["conv"] != nil {
-		return readSaid(o)
+		return readSysMessage(o)
 	}
 	of := thread{service: wire.ConversationID(o.text("conversation")), user: wire.UserID(o.text("client"))}
 	if _, ok := state.ThreadOf(of.service, of.user); !ok || wire.ValidID(string(of.user)) != nil {
@@ -73,8 +73,8 @@ func readThread(text []byte) (thread, line, error) {
 	return of, l, err
 }
 
-// readSaid parses an object of the class _SysMessage, which is a message from a user to a service.
-func readSaid(o object) (thread, line, error) {
+// readSysMessage parses an object of the class _SysMessage, which is a message from a user to a service.
+func readSysMessage(o object) (thread, line, error) {
 	of := thread{service: wire.ConversationID(o.object("conv").text(leandoc.ColumnID)), user: wire.UserID(o.text("from"))}
 	if _, ok := state.ThreadOf(of.service, of.user); !ok || wire.ValidID(string(of.user)) != nil {
 		return of, line{}, errors.New("it names no service and user")
