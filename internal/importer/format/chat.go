@@ -13,8 +13,8 @@ type Chat struct {
 	// Which messages cause a push notification, as in `set_notify`. The default is `all`, or in a topic the setting of
 	// its community.
 	Notify         string           `json:"notify,omitempty" history:"enum=all|mentions|quiet|nothing"`
-	QuietUntil     Time             `json:"quiet_until,omitempty"`     // Nothing is pushed until then. Afterwards `notify` applies.
-	IgnoredAfter   wire.MessageID   `json:"ignored_after,omitempty"`   // With `nothing`: the last message that the chat list shows. The default is the newest.
+	QuietUntil     Time             `json:"quiet_until,omitempty"`     // Nothing is pushed until then. Afterwards `notify` applies, with `all` in place of `quiet`.
+	IgnoredAfter   wire.MessageID   `json:"ignored_after,omitempty"`   // The last message when `nothing` was turned on or off. While it is on, the chat list shows no later one.
 	Archived       bool             `json:"archived,omitempty"`        // The chat is archived.
 	Cleared        wire.MessageID   `json:"cleared,omitempty"`         // The member has cleared their history up to and including this message.
 	ClearedUntil   Time             `json:"cleared_until,omitempty"`   // Instead of `cleared`: the member no longer sees what was sent until then.
@@ -24,10 +24,14 @@ type Chat struct {
 }
 
 func (c *Chat) check() error {
-	if c.Cleared != "" && c.ClearedUntil != 0 {
+	switch {
+	case c.Cleared != "" && c.ClearedUntil != 0:
 		return errors.New(`give "cleared" or "cleared_until", not both`)
+	case c.Notify == "nothing" && c.QuietUntil != 0:
+		return errors.New(`the setting "nothing" cannot have "quiet_until"`)
+	default:
+		return nil
 	}
-	return nil
 }
 
 // ChatEntry is how a user has arranged a conversation in their chat list, as in `set_chats`.

@@ -37,6 +37,7 @@ var Types = []Type{
 	{"friend_request", newRecord[FriendRequest]},
 	{"conversation_block", newRecord[ConversationBlock]},
 	{"chat_entry", newRecord[ChatEntry]},
+	{"broadcast_cursor", newRecord[BroadcastCursor]},
 	{"conversation", newRecord[Conversation]},
 	{"merged_message", newRecord[MergedMessage]},
 	{"message", newRecord[Message]},

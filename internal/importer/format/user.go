@@ -17,6 +17,7 @@ type User struct {
 	Updated           Time        `json:"updated,omitempty"`            // When the profile last changed.
 	Status            string      `json:"status,omitempty"`             // A status text that stays while the user is offline.
 	LastSeen          Time        `json:"last_seen,omitempty"`          // When the user was last online.
+	Away              bool        `json:"away,omitempty"`               // The user went offline without signing out.
 	// How friend requests are handled. The default is `approval`.
 	Befriend string `json:"befriend,omitempty" history:"enum=approval|anyone|nobody"`
 	// Who sees the user's presence. The default is `everybody`.
@@ -47,7 +48,8 @@ func (u *User) check() error {
 // Device is a device that receives a user's push notifications, as in `set_device`.
 type Device struct {
 	OfUser
-	ID string `json:"id" history:"key"` // Identifies the device among the user's devices.
+	ID   string `json:"id" history:"key"` // Identifies the device among the user's devices.
+	Name string `json:"name,omitempty"`   // The name with which the device signs in. The default is `id`.
 	// The push service.
 	Service    string `json:"service" history:"required,enum=apns|fcm|webpush|huawei|harmony|honor|xiaomi|oppo|vivo|meizu|webhook"`
 	Token      string `json:"token" history:"required"` // The push token. For a browser, the endpoint of its subscription.
@@ -118,4 +120,21 @@ type ConversationBlock struct {
 	OfUser
 	Conversation wire.ConversationID `json:"conversation" history:"key"` // The conversation's id.
 	Deletion
+}
+
+// BroadcastCursor is one of a user's positions in the announcements to all users. Only exports have this record.
+type BroadcastCursor struct {
+	OfUser
+	// What the position says: the announcements up to it predate the user, were delivered to them, or were read by them.
+	Kind    string              `json:"kind" history:"key,enum=begin|delivered|read"`
+	Account wire.ConversationID `json:"account,omitempty" history:"optkey"` // With `read`: the official account whose announcements were read.
+	Seq     uint64              `json:"seq,omitempty"`                      // The `seq` of the last announcement that it covers.
+	Deletion
+}
+
+func (c *BroadcastCursor) check() error {
+	if (c.Kind == "read") != (c.Account != "") {
+		return errors.New(`the kind "read" has an "account", and no other kind has`)
+	}
+	return nil
 }

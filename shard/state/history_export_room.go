@@ -1,0 +1,36 @@
+package state
+
+import "github.com/quorate/quorate/internal/importer/format"
+
+// writerNames are the values of [format.RoomSettings.Writers], indexed by [Who].
+var writerNames = []string{WhoApp: "app", WhoOwner: "owner", WhoManager: "manager", WhoMember: "member"} //nolint:gochecknoglobals // a lookup table
+
+func historyOfRoomSettings(x *historyRow) {
+	if r := roomSettingsRecordOf(x.inConversation(), loadRoomSettings(x.rows, x.conv)); r != nil {
+		x.add(r)
+	}
+}
+
+// roomSettingsRecordOf returns nil for the default settings.
+func roomSettingsRecordOf(in format.InConversation, s roomSettings) *format.RoomSettings {
+	if s.Budget == 0 && !s.HasWriters {
+		return nil
+	}
+	r := &format.RoomSettings{InConversation: in, MessagesPerSecond: s.Budget}
+	if s.HasWriters {
+		r.Writers = writerNames[s.Writers]
+	}
+	return r
+}
+
+func historyOfAttribute(x *historyRow) {
+	var row extensionRow
+	x.read(&row)
+	x.add(&format.Attribute{InConversation: x.inConversation(), Key: row.Key, Value: row.Value, By: row.By})
+}
+
+func historyOfCounters(x *historyRow) {
+	for _, c := range loadCounters(x.rows, x.conv).Counters {
+		x.add(&format.Counter{InConversation: x.inConversation(), Key: c.Key, Value: c.Value})
+	}
+}

@@ -1,0 +1,159 @@
+package state
+
+import (
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// The names of settings in the history format, indexed by their stored values. A default has the empty name.
+//
+//nolint:gochecknoglobals // lookup tables
+var (
+	befriendNames = []string{BefriendApproval: "", BefriendAnyone: "anyone", BefriendNobody: "nobody"}
+	audienceNames = []string{AudienceEverybody: "", AudienceFriends: "friends", AudienceNobody: "nobody"}
+
+	broadcastCursorNames = map[string]wire.ConversationID{"begin": PlaceBegin, "delivered": PlaceHanded}
+)
+
+// historyOfUser writes a record for every known user, even one without a profile. An export of changes reports a user
+// whose record has vanished as erased, so the record must vanish in no other case.
+func historyOfUser(x *historyRow) {
+	s := userScope(x.App, x.User)
+	if profile := loadProfile(x.rows, s); !strings.HasPrefix(string(x.User), string(Erased)) && !isVacant(x.rows, s, &profile) {
+		x.add(userRecordOf(x.rows, s, x.now))
+	}
+}
+
+// historyOfProfile covers a user who has a profile but no head.
+func historyOfProfile(x *historyRow) {
+	if !hasRow(x.rows, userScope(x.App, x.User), tableUser) {
+		historyOfUser(x)
+	}
+}
+
+func userRecordOf(r kernel.Reader, s kernel.Scope, now int64) *format.User {
+	c, read, labels := loadProfile(r, s), loadRequestsRead(r, s), loadLabels(r, s)
+	u := &format.User{
+		ID: wire.UserID(s.Root), Name: c.Name, Avatar: c.Avatar, Updated: format.Time(c.Updated), LastSeen: format.Time(c.Seen), Away: c.Away,
+		Properties: recordProperties(c.Properties), PrivateProperties: recordProperties(loadPrivate(r, s.Key(nil, tableUserPrivate))),
+		Befriend: befriendNames[c.Befriend], Presence: audienceNames[c.Audience], Barred: c.Barred,
+		Folders: labels.namesOfKind(false), FriendLists: labels.namesOfKind(true),
+		FriendRequestsRead: format.Time(read.Friend), JoinRequestsRead: format.Time(read.Join),
+	}
+	if c.StatusLasts {
+		u.Status = c.Status
+	}
+	if h := loadUserHead(r, s); h.bannedAt(now) {
+		u.Banned, u.BannedSince, u.BannedUntil, u.BannedBy, u.BanReason = true, format.Time(h.Ban.Since), format.Time(h.Ban.Until), h.Ban.By, h.Ban.Reason
+	}
+	return u
+}
+
+// namesOfKind returns the names of the friend lists, or of the folders.
+func (l *Labels) namesOfKind(friends bool) (names []string) {
+	for _, label := range l.All {
+		if label.Friends == friends {
+			names = append(names, label.Name)
+		}
+	}
+	return names
+}
+
+func historyOfListRow(x *historyRow) {
+	s, name := userScope(x.App, x.User), x.rest[1:]
+	switch x.rest[0] {
+	case listChat:
+		if e := chatEntryRecordOf(x.rows, s, wire.ConversationID(name)); e != nil {
+			x.add(e)
+		}
+	case listContact:
+		c, own := loadContact(x.rows, s, wire.UserID(name)), format.OfUser{User: x.User}
+		if c.Friend {
+			friend := friendRecordOf(own, c.User, &c.Tie)
+			friend.ContactNotes = contactNotesOf(x.rows, s, &c)
+			x.add(friend)
+		}
+		if c.Asks != nil {
+			request := friendRequestRecordOf(own, c.User, c.Asks)
+			request.ContactNotes = contactNotesOf(x.rows, s, &c)
+			x.add(request)
+		}
+	}
+}
+
+// chatEntryRecordOf returns nil for a chat without settings.
+func chatEntryRecordOf(r kernel.Reader, s kernel.Scope, id wire.ConversationID) *format.ChatEntry {
+	c := loadChat(r, s, id)
+	e := &format.ChatEntry{
+		OfUser: format.OfUser{User: wire.UserID(s.Root)}, Conversation: id, Pinned: c.Pinned, Marks: c.Marks, Draft: c.Draft, Drafted: format.Time(c.Drafted),
+		Folders: labelNamesOf(r, s, c.Labels),
+	}
+	if !e.Pinned && e.Marks == 0 && e.Draft == "" && e.Drafted == 0 && len(e.Folders) == 0 {
+		return nil
+	}
+	return e
+}
+
+func labelNamesOf(r kernel.Reader, s kernel.Scope, numbers []uint32) []string {
+	if len(numbers) == 0 {
+		return nil
+	}
+	labels := loadLabels(r, s)
+	return labels.Names(numbers)
+}
+
+// friendRecordOf returns one direction of a friendship. The other user's list has its own record.
+func friendRecordOf(own format.OfUser, other wire.UserID, tie *Tie) *format.Friend {
+	return &format.Friend{OfUser: own, Friend: other, OneWay: true, Since: format.Time(tie.Since), Source: tie.Source}
+}
+
+func friendRequestRecordOf(own format.OfUser, other wire.UserID, r *FriendRequest) *format.FriendRequest {
+	return &format.FriendRequest{OfUser: own, To: other, Text: r.Text, Source: r.Source, Time: format.Time(r.Asked), OneWay: r.OneWay}
+}
+
+func contactNotesOf(r kernel.Reader, s kernel.Scope, c *Contact) format.ContactNotes {
+	return format.ContactNotes{Remark: c.Remark, Lists: labelNamesOf(r, s, c.Labels), Properties: recordProperties(c.Properties)}
+}
+
+// historyOfBlocks reads blocks from the relationship, and not from the users' copies, so that the export of a direct
+// chat has them, and no block is missing because its copy is late.
+func historyOfBlocks(x *historyRow) {
+	var b relationship
+	x.read(&b)
+	for i, side := range b.Sides {
+		if side.Blocks {
+			x.add(&format.Block{OfUser: format.OfUser{User: side.User}, Blocked: b.Sides[1-i].User})
+		}
+	}
+}
+
+func historyOfConversationBlock(x *historyRow) {
+	if loadBlockRow(x.rows, x.key).Blocked {
+		x.add(&format.ConversationBlock{OfUser: format.OfUser{User: x.User}, Conversation: wire.ConversationID(x.rest)})
+	}
+}
+
+func historyOfBroadcastCursor(x *historyRow) {
+	seq, _ := loadBroadcastCursor(x.rows, x.key)
+	c := &format.BroadcastCursor{OfUser: format.OfUser{User: x.User}, Kind: "read", Account: wire.ConversationID(x.rest), Seq: uint64(seq)}
+	for kind, name := range broadcastCursorNames {
+		if name == wire.ConversationID(x.rest) {
+			c.Kind, c.Account = kind, ""
+		}
+	}
+	x.add(c)
+}
+
+func recordProperties(all []Property) format.Properties {
+	if len(all) == 0 {
+		return nil
+	}
+	properties := make(format.Properties, len(all))
+	for _, p := range all {
+		properties[p.Name] = p.Value
+	}
+	return properties
+}
