@@ -38,9 +38,5 @@ const (
 // PeopleEventDetails is peopleevent.Event.Details, for bans and invites. Format level 23.
 const PeopleEventDetails Tag = 50
 
-// The files of imported messages; format level 23.
-const (
-	BeginCopyImported Tag = 65 // state.BeginCopy.Imported
-	BeginCopySender   Tag = 66 // state.BeginCopy.Sender
-	FileImported      Tag = 67 // state.File.imported
-)
+// FileImported is state.File.imported, for the files of imported messages. Format level 23.
+const FileImported Tag = 65

@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"CreateConversation.FindOnly", "CreateConversation.Private", "UpdateConversation.Private", "CreateTopic.Private", "SetProfile.Private", "OpenPair.FindOnly", "ChatUpdate.Shown", "ChatPreview.Properties", "ChatSettings.draftWritten", "SetChats.DraftWritten", "Invite.declinedAt", "InviteUsers.Decliners", "Contact.Declined", "relationshipSide.declined", "MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"CreateConversation.FindOnly", "CreateConversation.Private", "UpdateConversation.Private", "CreateTopic.Private", "SetProfile.Private", "OpenPair.FindOnly", "ChatUpdate.Shown", "ChatPreview.Properties", "ChatSettings.draftWritten", "SetChats.DraftWritten", "File.imported", "Invite.declinedAt", "InviteUsers.Decliners", "Contact.Declined", "relationshipSide.declined", "MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -89,6 +89,7 @@ func chatCommands() []kernel.Command {
 		&CreateConversation{ID: "tea", FindOnly: true, Private: *full(&[]Property{}), More: &Founding{Template: TemplateManaged}},
 		&UpdateConversation{ID: "tea", Private: *full(&PropertyChange{})}, &CreateTopic{Community: "tea", Private: *full(&[]Property{})},
 		&SetProfile{User: "ann", Private: *full(&PropertyChange{})}, &OpenPair{User: "ann", Other: "bob", FindOnly: true},
+		full(&ImportFile{}),
 	}
 }
 
@@ -115,6 +116,7 @@ func chatRows() []encodable {
 		full(&undoRow{}), &blockMarker{Import: 1, Until: 2, Version: 3}, &replacedRow{Undone: []uint64{1}},
 		full(&Cleanup{}), full(&Cleaned{}), &ChatRow{ChatSettings: ChatSettings{draftWritten: 7}},
 		&privateProperties{*full(&[]Property{})}, &Charter{Template: TemplateManaged},
+		&File{imported: true},
 	}
 }
 

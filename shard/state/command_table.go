@@ -115,6 +115,7 @@ const (
 
 	// Files and rooms.
 	kindBeginUpload  kernel.Kind = 101
+	kindImportFile   kernel.Kind = 160
 	kindAddFilePart  kernel.Kind = 102
 	kindFinishUpload kernel.Kind = 103
 	kindDropFile     kernel.Kind = 104
@@ -268,6 +269,7 @@ var commandTable = [...]commandSpec{
 
 	// Files.
 	kindBeginUpload:  {"BeginUpload", 12, byClients, empty[BeginUpload]},
+	kindImportFile:   {"ImportFile", 23, byNodes, empty[ImportFile]},
 	kindBeginCopy:    {"BeginCopy", 13, byClients, empty[BeginCopy]},
 	kindAddMerged:    {"AddMerged", 13, byClients, empty[AddMerged]},
 	kindAddFilePart:  {"AddFilePart", 12, byClients, empty[AddFilePart]},

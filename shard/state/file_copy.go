@@ -1,7 +1,6 @@
 package state
 
 import (
-	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -41,33 +40,19 @@ func (v *File) outermost(r kernel.Reader, s kernel.Scope) *File {
 	return nil
 }
 
-// BeginCopy is [BeginUpload] for a file whose content a node copies from another message, or receives from an
-// import.
+// BeginCopy is [BeginUpload] for a file whose content a node copies from another message.
 type BeginCopy struct {
 	BeginUpload
 
 	Copy FileCopy
-
-	// With Imported, the app stores the file of a message that it is about to import, and that Sender has sent. Both need
-	// format level 23.
-	Imported bool        `json:",omitempty"`
-	Sender   wire.UserID `json:",omitempty"`
 }
 
 func (*BeginCopy) Kind() kernel.Kind        { return kindBeginCopy }
 func (c *BeginCopy) Append(b []byte) []byte { return appendFields(b, c) }
 func (c *BeginCopy) Decode(in *bin.Reader)  { readFields(in, c) }
-
-func (c *BeginCopy) fields(f *fieldCodec) {
-	taggedField(f, tagged.BeginCopyImported, &c.Imported)
-	taggedField(f, tagged.BeginCopySender, &c.Sender)
-	f.values(&c.BeginUpload, &c.Copy)
-}
+func (c *BeginCopy) fields(f *fieldCodec)   { f.values(&c.BeginUpload, &c.Copy) }
 
 func (c *BeginCopy) apply(t *txn, h *kernel.Header) kernel.Result {
-	if c.Imported {
-		return c.beginImport(t, h)
-	}
 	if c.Copy.Within != "" {
 		if _, outer, refused := ownFile(t, c.Copy.Within); outer == nil {
 			return refused

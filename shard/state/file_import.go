@@ -3,6 +3,7 @@ package state
 import (
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // An import stores a file's content before it imports the file's message, and possibly before it creates the
@@ -17,18 +18,31 @@ func (v *File) isUploadOf(actor wire.UserID) bool {
 // awaitsImport reports whether an import has stored the file, and no message has claimed it yet.
 func (v *File) awaitsImport() bool { return v.imported && v.Seq == 0 && v.Copy.Within == "" }
 
-// beginImport creates an imported file, or returns the file that has its id. It renews a file that has expired unsent.
-func (c *BeginCopy) beginImport(t *txn, h *kernel.Header) kernel.Result {
+// ImportFile is [BeginUpload] for the file of a message that the app is about to import. It renews a file that has
+// expired unsent.
+type ImportFile struct {
+	BeginUpload
+
+	Sender wire.UserID // the file's owner; empty: the app
+	Author wire.UserID // see [FileCopy]
+}
+
+func (*ImportFile) Kind() kernel.Kind        { return kindImportFile }
+func (c *ImportFile) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *ImportFile) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *ImportFile) fields(f *fieldCodec)   { f.values(&c.BeginUpload, &c.Sender, &c.Author) }
+
+func (c *ImportFile) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, file := t.conversation(t.Scope), loadFile(t, t.Scope, c.ID)
 	switch {
 	case h.Actor != "":
 		return refuseUserImport()
-	case c.Header.Size < 0 || c.Copy.Merged || c.Copy.Within != "":
-		return kernel.Refuse(kernel.Invalid, "an imported file needs a size, and content of its own")
+	case c.Header.Size < 0:
+		return kernel.Refuse(kernel.Invalid, "the size is negative")
 	case conv != nil && conv.live(t.Stamp) != kernel.None:
 		return kernel.Refuse(kernel.Gone, "its conversation was deleted here")
 	case file == nil:
-		file = &File{FileHeader: c.Header, Owner: c.Sender, Secret: c.Secret, Copy: c.Copy, imported: true}
+		file = &File{FileHeader: c.Header, Owner: c.Sender, Secret: c.Secret, Copy: FileCopy{Author: c.Author}, imported: true}
 	case file.Dropped, !file.awaitsImport() && file.orphaned(t, conv, c.ID, t.Stamp):
 		return kernel.Refuse(kernel.Gone, "it was deleted here")
 	case file.Copy.Merged, !file.Finished && (!file.imported || file.Size != c.Header.Size):

@@ -16,9 +16,6 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// importedFilesLevel is the format level of [state.BeginCopy.Imported].
-const importedFilesLevel = 23
-
 // file reports how much of an imported message's file is stored. With PUT, it first stores the rest.
 func (h *Import) file(rw http.ResponseWriter, r *http.Request) {
 	u, err := loader.ParseFileUpload(r.URL.Query())
@@ -26,7 +23,7 @@ func (h *Import) file(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	if !cluster.Knows(h.meta.Table(), importedFilesLevel) {
+	if !cluster.Knows(h.meta.Table(), state.LevelOf(new(state.ImportFile).Kind())) {
 		httpjson.Error(rw, http.StatusServiceUnavailable, errImportDuringUpgrade)
 		return
 	}
@@ -80,14 +77,14 @@ func (h *Import) fileStatus(ctx context.Context, app wire.AppID, u *loader.FileU
 }
 
 // beginOf returns the command that creates a file. If the source has no valid media type, the file's name decides.
-func beginOf(u *loader.FileUpload) *state.BeginCopy {
+func beginOf(u *loader.FileUpload) *state.ImportFile {
 	header := state.FileHeader{Name: u.File.Name, Size: u.File.Size}
 	if kind, parameters, err := mime.ParseMediaType(u.File.Type); err == nil && strings.Contains(kind, "/") {
 		header.Type = mime.FormatMediaType(kind, parameters)
 	}
 	header.Type = cmp.Or(header.Type, mediatype.OfName(header.Name))
-	return &state.BeginCopy{
+	return &state.ImportFile{
 		BeginUpload: state.BeginUpload{FileRef: state.FileRef{Conversation: u.Conversation, ID: u.File.ID}, Header: header},
-		Copy:        state.FileCopy{Author: u.File.Author}, Sender: u.From,
+		Sender:      u.From, Author: u.File.Author,
 	}
 }

@@ -39,8 +39,8 @@ func (s *Service) FindImported(ctx context.Context, app wire.AppID, in wire.Conv
 
 // Import stores the body of a PUT as the rest of an imported file, and finishes the file. It writes no response. It
 // does not read the body if the file is finished already.
-func (s *Service) Import(rw http.ResponseWriter, r *http.Request, app wire.AppID, begin *state.BeginCopy) error {
-	begin.Imported, begin.Secret = true, rand.Text()
+func (s *Service) Import(rw http.ResponseWriter, r *http.Request, app wire.AppID, begin *state.ImportFile) error {
+	begin.Secret = rand.Text()
 	file := state.FileRow{App: app, FileRef: begin.FileRef, File: new(state.File)}
 	result, err := s.record(r.Context(), file, begin)
 	if err == nil {
