@@ -96,7 +96,7 @@ func readDocument(t *testing.T) (d apiDocument, routes map[string]documentedRout
 // TestDocumentHasTheRoutes compares the document with the routes that a master key may call.
 func TestDocumentHasTheRoutes(t *testing.T) {
 	forOperators := []string{ // docs/reference/admin-api.md has these
-		"/v1/cluster/", "/v1/node/", "/v1/apps", "/v1/whoami", "/v1/app/keys", "/v1/app/import", "/v1/app/push", "/v1/app/mail", "/v1/app/words", "/v1/app/stats", "/v1/app/usage",
+		"/v1/cluster/", "/v1/node/", "/v1/apps", "/v1/whoami", "/v1/app/keys", "/v1/app/import", "/v1/app/export", "/v1/app/push", "/v1/app/mail", "/v1/app/words", "/v1/app/stats", "/v1/app/usage",
 		"GET /v1/users/{user}/ban", // another name for GET /v1/users/{user}
 	}
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {

@@ -72,6 +72,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(importedchats.Query, appScans, fromStateWithContext(importedchats.Answer)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
+		query.Handle(export.HistoryQuery, appScans, fromState(export.AnswerHistory)),
 		query.Handle(screening.Query, searches, fromStateWithContext(screening.Answer)),
 		query.Handle(retention.AccountsQuery, appScans, fromState(n.accountChanges.Answer)),
 		query.Handle(audit.PageQuery, operators, fromState(audit.AnswerPage)),

@@ -59,6 +59,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, importedchats.Query),
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
+		goldenQuery(t, export.HistoryQuery),
 		goldenQuery(t, screening.Query),
 		goldenQuery(t, retention.AccountsQuery),
 		goldenQuery(t, audit.PageQuery),
@@ -75,7 +76,7 @@ func TestQueryFormats(t *testing.T) {
 		t.Errorf("the table has the kinds %v, and this test has %v", table.Names(), checked)
 	}
 	for number := range byte(255) {
-		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats || number == query.Accounts) {
+		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats || number == query.Accounts || number == query.ExportHistory) {
 			t.Errorf("query %d is forbidden to edges: %v", number, got)
 		}
 	}

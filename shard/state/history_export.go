@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/shard/kernel"
@@ -46,25 +47,26 @@ type historyRow struct {
 	conv *conversation
 	// last is the conversation's last message when its export began. Later messages are left to the next export, so no
 	// record may refer to one. See [historyRow.exportedMessage].
-	last wire.Seq
-	add  func(format.Record)
+	last  wire.Seq
+	add   func(format.Record)
+	reads *int // counts the work of the page; a function that reads many rows adds them
 }
 
-// exportedMessage returns a message if the export has it, and nil otherwise.
+// hasPosition reports whether the export has a record for a sequence number: a message, or one that is deleted.
+func (x *historyRow) hasPosition(seq wire.Seq) bool {
+	return seq > x.conv.head.floorSeq && seq <= x.last
+}
+
+// exportedMessage returns a message if the export has it and it is not deleted, and nil otherwise.
 func (x *historyRow) exportedMessage(seq wire.Seq) *Message {
-	if seq <= x.conv.head.floorSeq || seq > x.last {
-		return nil
-	}
 	if m := loadMessage(x.rows, x.conv.scope, seq); m != nil && x.exports(m) {
 		return m
 	}
 	return nil
 }
 
-// exports reports whether the export has a stored message.
-func (x *historyRow) exports(m *Message) bool {
-	return m.Seq > x.conv.head.floorSeq && m.Seq <= x.last && !m.Deleted
-}
+// exports reports whether the export has a stored message, and it is not deleted.
+func (x *historyRow) exports(m *Message) bool { return x.hasPosition(m.Seq) && !m.Deleted }
 
 func (x *historyRow) inConversation() format.InConversation {
 	return format.InConversation{Conversation: x.Conversation}
@@ -92,6 +94,9 @@ func decodeHistoryCursor(b []byte) (c historyCursor, _ error) {
 		c.root, c.row = kernel.ReadID[string](in), in.Bytes()
 		c.live, c.created, c.last = in.Bool(), in.Varint(), wire.Seq(in.Uvarint())
 	}
+	if len(c.row) > 0 && len(c.row) < len(kernel.AppendTable(nil, 0, 0)) {
+		in.Fail(bin.ErrRange)
+	}
 	if err := in.Close(); err != nil {
 		return c, fmt.Errorf("decode the cursor of an export: %w", err)
 	}
@@ -111,6 +116,7 @@ type historyScan struct {
 	app      wire.AppID
 	only     wire.ConversationID
 	prefixes [][]byte // of the converted tables, without the slot
+	tables   []byte   // in the order of reading: messages come before what refers to them, because retention may remove them in between
 	visit    func(format.Record) bool
 	reads    int
 	full     bool
@@ -131,10 +137,13 @@ func (s *Listings) ExportHistory(app wire.AppID, only wire.ConversationID, curso
 	if err != nil {
 		return nil, err
 	}
-	scan := historyScan{historyCursor: at, rows: v, now: v.Now(), app: app, only: only, visit: visit}
+	scan := historyScan{historyCursor: at, rows: v, now: v.Now(), app: app, only: only, visit: visit, tables: []byte{tableInfo, tableMessage}}
 	for table := range rowTable {
 		if rowTable[table].history.write != nil {
 			scan.prefixes = append(scan.prefixes, kernel.AppendShort([]byte{byte(table)}, app))
+			if !slices.Contains(scan.tables, byte(table)) {
+				scan.tables = append(scan.tables, byte(table))
+			}
 		}
 	}
 	return scan.page(s.Slots()), v.Close()
@@ -191,7 +200,7 @@ func (s *historyScan) enterRoot() bool {
 		return false
 	}
 	s.historyCursor = historyCursor{slot: s.slot, root: string(first[1:])}
-	if id := wire.ConversationID(s.root); s.only != "" && !s.only.Includes(id) && s.only.Community() != id {
+	if !s.includes(wire.ConversationID(s.root)) {
 		return true
 	}
 	s.row = s.scope().Key(nil, 0)
@@ -199,6 +208,10 @@ func (s *historyScan) enterRoot() bool {
 		s.live, s.created, s.last = true, c.info.Created, c.head.seq
 	}
 	return true
+}
+
+func (s *historyScan) includes(id wire.ConversationID) bool {
+	return s.only == "" || id != "" && (s.only.Includes(id) || s.only.Community() == id)
 }
 
 func (s *historyScan) scope() kernel.Scope {
@@ -211,12 +224,12 @@ func (s *historyScan) readRoot() {
 	if !s.live || conv.live(s.now) != kernel.None || conv.info.Created != s.created {
 		conv = nil // it was deleted during the export, and may have been created again
 	}
-	for _, prefix := range s.prefixes {
-		kind, first := &rowTable[prefix[0]], s.scope().Key(nil, prefix[0])
+	for _, table := range s.tables[max(0, slices.Index(s.tables, kernel.KeyTable(s.row))):] {
+		kind, first := &rowTable[table], s.scope().Key(nil, table)
 		if kind.owner == ownerUser && s.only != "" || kind.owner == ownerConversation && conv == nil && !kind.history.outlives {
 			continue
 		}
-		if bytes.Compare(s.row, first) < 0 {
+		if !bytes.HasPrefix(s.row, first) {
 			s.row = first
 		}
 		for end := kernel.PrefixEnd(first); bytes.Compare(s.row, end) < 0; {
@@ -229,6 +242,12 @@ func (s *historyScan) readRoot() {
 	s.row = nil
 }
 
+func (s *historyScan) add(r format.Record) {
+	if s.includes(r.Root().Conversation) { // a direct chat's rows also describe its users, and a community's its topics
+		s.full = !s.visit(r) || s.full
+	}
+}
+
 // readRows converts the next few rows of a table. It copies them first, because a conversion reads other rows.
 func (s *historyScan) readRows(kind *rowKind, conv *conversation, end []byte) {
 	const batch = 32
@@ -238,7 +257,7 @@ func (s *historyScan) readRows(kind *rowKind, conv *conversation, end []byte) {
 		return len(rows) < batch
 	})
 	s.reads++
-	x := historyRow{now: s.now, last: s.last, add: func(r format.Record) { s.full = !s.visit(r) || s.full }}
+	x := historyRow{now: s.now, last: s.last, add: s.add, reads: &s.reads}
 	if kind.owner == ownerConversation {
 		x.conv = conv
 	}

@@ -69,6 +69,7 @@ type Handlers struct {
 	Stats       *AppStats
 	Keys        *AppKeys
 	Import      *Import
+	Export      *AppExport
 	DeadLetters *DeadLetters
 	WordLists   *WordLists
 	Reports     *Reports
@@ -140,6 +141,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/app/import", Access: MasterKey, Repeated: true, Handle: h.Import.batch},
 		{Pattern: "GET " + loader.FilePath, Access: MasterKey, Effect: audit.Reads, Repeated: true, Handle: h.Import.file},
 		{Pattern: "PUT " + loader.FilePath, Access: MasterKey, Repeated: true, Handle: h.Import.file},
+		{Pattern: "POST /v1/app/export", Access: MasterKey, Effect: audit.Exports, Describe: fields("conversation"), Repeated: true, Handle: h.Export.page},
 		{Pattern: "GET /v1/app/imported", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.importedChats},
 		{Pattern: "GET /v1/app/letters", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.DeadLetters.list},
 		{Pattern: "POST /v1/app/letters", Access: MasterKey, Describe: fields("again", "drop", "outlet", "conversation"), Handle: h.DeadLetters.decide},

@@ -1,7 +1,7 @@
 // Package export collects all data that is stored about a user, to fulfill the user's legal right of access to that
-// data.
+// data. It also serves the pages of an app's export: see [HistoryPage].
 //
-// The package finds the rows that an erasure of the user would change, and converts them to JSON records as
+// For a user, the package finds the rows that an erasure of the user would change, and converts them to JSON records as
 // shard/state/row_table.go specifies. Invariants:
 //
 //   - A record has only explicitly listed fields. A new field might hold a secret or another user's data, so the field

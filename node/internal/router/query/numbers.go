@@ -27,6 +27,7 @@ const (
 	Accounts          byte = 85 // what private chats must know of their official accounts; from format level 23
 	FindConversations byte = 90 // a page of query_conversations; from format level 23
 	FindUsers         byte = 91 // a page of query_users; from format level 23
+	ExportHistory     byte = 95 // a page of an app's export; from format level 23
 
 	// The binary versions of AskJSON, FilesJSON and LoginAttemptsJSON.
 	Ask           byte = 20

@@ -1,0 +1,72 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/node/internal/admin/export"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/wire"
+)
+
+// AppExport serves an app's records in the history format.
+type AppExport struct {
+	table   func() *cluster.Table
+	queries query.Client
+	host    loader.Host
+}
+
+// NewAppExport returns the handler.
+func NewAppExport(table func() *cluster.Table, queries query.Client, host loader.Host) *AppExport {
+	return &AppExport{table: table, queries: queries, host: host}
+}
+
+// page responds with one page of the export.
+func (h *AppExport) page(rw http.ResponseWriter, r *http.Request) {
+	var q loader.ExportRequest
+	if !httpjson.ReadUpTo(rw, r, maxDescribedBytes, &q) {
+		return
+	}
+	if err := checkExportRequest(&q); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
+	if !cluster.Knows(h.table(), export.HistoryLevel) {
+		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), importTimeout)
+	defer cancel()
+	page := loader.ExportPage{App: callerID(r), Time: format.Time(h.host.Millis())}
+	var err error
+	if len(q.Erased) > 0 {
+		page.Erased, err = loader.ErasedAmong(ctx, h.host, page.App, q.Erased)
+	} else {
+		err = export.HistoryPage(ctx, h.queries, &q, &page)
+	}
+	if err != nil && wire.CodeOf(err) == wire.CodeInvalid {
+		refuse(rw, http.StatusBadRequest, err)
+		return
+	}
+	respondIdempotent(rw, page, err)
+}
+
+func checkExportRequest(q *loader.ExportRequest) error {
+	if err := wire.ValidID(string(q.Conversation)); err != nil && q.Conversation != "" {
+		return fmt.Errorf("the conversation's id %w", err)
+	}
+	if len(q.Erased) > loader.MaxErasedQuery {
+		return fmt.Errorf("erased has %d users, want at most %d", len(q.Erased), loader.MaxErasedQuery)
+	}
+	for _, user := range q.Erased {
+		if err := wire.ValidID(string(user)); err != nil {
+			return fmt.Errorf("a user's id %w", err)
+		}
+	}
+	return nil
+}
