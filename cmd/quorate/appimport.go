@@ -31,56 +31,71 @@ import (
 
 type appImportCmd struct {
 	connection
-	Paths    []string      `arg:"" name:"path" help:"Directories, archives or files written by \"quorate leancloud fetch\" or exported from LeanCloud's console."`
+	Paths    []string      `arg:"" name:"path" help:"Directories, archives or files in one of the formats that --from lists."`
+	From     string        `help:"The format of the files: quorate, slack, stream, sendbird, tencent or leancloud. By default it is recognised." placeholder:"FORMAT"`
 	DryRun   bool          `help:"Report what would be added, changed and deleted, and change nothing."`
-	Verify   bool          `help:"Compare the sources with the cluster in both directions, and change nothing."`
+	Verify   bool          `help:"Compare the sources with the cluster, for LeanCloud in both directions, and change nothing."`
 	Left     string        `name:"rejects" aliases:"left" help:"Write every rejected line, difference, conflict and deletion to this file, with the reason, as JSON Lines." placeholder:"FILE"`
 	Again    bool          `name:"resend" aliases:"again" help:"Also send the lines that an earlier run imported."`
 	Parallel int           `help:"Number of concurrent batches, 1 to 64." default:"4"`
 	Patience time.Duration `name:"retry-timeout" aliases:"patience" help:"How long to retry a batch before giving up." default:"15m"`
 	JSON     bool          `name:"json" help:"Print JSON."`
 
-	ConfirmDeletions int  `help:"Confirm an unusual loss in the source: allow up to N deletions and overwrites." placeholder:"N"`
-	ConfirmRules     bool `help:"Confirm class rules that take access away from clients, or wider ones from an older fetch."`
-	AddOnly          bool `help:"Import only new rows, members and messages. Delete and overwrite nothing."`
-	RestoreDeleted   bool `help:"Also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
+	historyFlags
 
-	AsOf       string   `help:"Import fetched directories as they were after the last fetch at or before this time. \"quorate leancloud history\" lists the fetches." placeholder:"TIME"`
-	Class      []string `help:"The class of a file whose name does not show it. FILE may contain wildcards. Repeatable." placeholder:"FILE=CLASS" sep:"none"`
-	TimeZone   string   `help:"Time zone for dates without one, such as Asia/Shanghai or +08:00." placeholder:"ZONE"`
-	Encoding   string   `help:"Encoding of files that are not Unicode, such as gb18030." placeholder:"NAME"`
-	InferTypes bool     `help:"Infer the types of CSV columns from their values where no schema defines them."`
+	ConfirmDeletions int  `help:"LeanCloud only: confirm an unusual loss in the source: allow up to N deletions and overwrites." placeholder:"N"`
+	ConfirmRules     bool `help:"LeanCloud only: confirm class rules that take access away from clients, or wider ones from an older fetch."`
+	AddOnly          bool `help:"LeanCloud only: import only new rows, members and messages. Delete and overwrite nothing."`
+	RestoreDeleted   bool `help:"LeanCloud only: also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
+
+	AsOf       string   `help:"LeanCloud only: import fetched directories as they were after the last fetch at or before this time. \"quorate leancloud history\" lists the fetches." placeholder:"TIME"`
+	Class      []string `help:"LeanCloud only: the class of a file whose name does not show it. FILE may contain wildcards. Repeatable." placeholder:"FILE=CLASS" sep:"none"`
+	TimeZone   string   `help:"LeanCloud only: time zone for dates without one, such as Asia/Shanghai or +08:00." placeholder:"ZONE"`
+	Encoding   string   `help:"LeanCloud only: encoding of files that are not Unicode, such as gb18030." placeholder:"NAME"`
+	InferTypes bool     `help:"LeanCloud only: infer the types of CSV columns from their values where no schema defines them."`
 }
 
 // Help is what --help adds.
 func (appImportCmd) Help() string {
 	return `Example:
+  quorate app import history.jsonl            # from your own database, or from "quorate app export"
+  quorate app import slack-export.zip --download
+
+Reads the history format, and the exports of Slack, Stream, Sendbird and Tencent Cloud IM. It checks everything first, and imports nothing if it finds an error. It notifies nobody. Run it again after an interruption, or with newer files. See docs/guides/import.md.
+
+From LeanCloud:
   quorate leancloud fetch --server https://abcd1234.lc-cn-n1-shared.com --app ID backup
   quorate app import backup
   quorate app import backup export.tar.gz     # with an export from LeanCloud's console
   quorate app import users.json --class users.json=_User
 
-Reads data exports, schema exports, BSON backups, JSON, CSV, waline.json and files saved by key, also inside archives, in any order. The report names every file that it does not read.
+Reads LeanCloud's data exports, schema exports, BSON backups, JSON, CSV, waline.json and files saved by key, also inside archives, in any order. The report names every file that it does not read.
 
-Imports conversations with their messages and members, users with their passwords and sessions, files, and the objects of your own classes, with their ids and times. The app can be in use during the import. Run it again after an interruption or another fetch: changes and deletions on both sides are merged column by column, and conflicts are listed.
+Imports conversations with their messages and members, users with their passwords and sessions, files, and the objects of your own classes, with their ids and times. The app can be in use during the import. Run it again after an interruption or another fetch: changes and deletions on both sides are merged column by column, and conflicts are listed. See docs/leancloud/import.md.
 
-Needs the app's master key (QUORATE_MASTER_KEY or the profile). See docs/leancloud/import.md.`
+Needs the app's master key (QUORATE_MASTER_KEY or the profile).`
 }
 
-// Run brings in what the paths have.
+var errInterruptedImport = errors.New("interrupted: run the same command again to import the rest")
+
+// Run imports the paths.
 func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 	o, err := c.options()
 	if err != nil {
 		return err
 	}
 	o.Say = e.say
-	p, err := c.profile()
+	h, err := c.historyOptions()
 	if err != nil {
 		return err
 	}
-	o.Send = p.bringIn()
-	if o.Upload, err = p.uploads(); err != nil {
-		return err
+	if h.Download != nil {
+		defer h.Download.Close()
+	}
+	if c.Translate == "" {
+		if err := c.connect(e, &o, &h); err != nil {
+			return err
+		}
 	}
 	if c.Left != "" {
 		f, err := os.OpenFile(c.Left, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
@@ -91,7 +106,30 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 		o.Left = left.add
 		defer func() { err = errors.Join(err, left.w.Flush(), f.Close()) }()
 	}
+	if err := c.importHistory(ctx, e, o, h); !errors.Is(err, importer.ErrLeanCloud) {
+		return err
+	}
+	return c.importLeanCloud(ctx, e, o)
+}
+
+// connect adds the functions that reach the cluster to the options.
+func (c *appImportCmd) connect(e *env, o *importer.Options, h *importer.HistoryOptions) error {
+	p, err := c.profile()
+	if err != nil {
+		return err
+	}
+	o.Send, h.IDMap = p.bringIn(), cmp.Or(h.IDMap, defaultIDMap(p.App))
+	if o.Upload, err = p.uploads(); err != nil {
+		return err
+	}
+	if h.File, err = p.importFiles(); err != nil {
+		return err
+	}
 	e.say("target: app %s at %s", p.App, strings.Join(p.Servers, ", "))
+	return nil
+}
+
+func (c *appImportCmd) importLeanCloud(ctx context.Context, e *env, o importer.Options) (err error) {
 	var report *importer.Report
 	if c.AsOf != "" {
 		report, err = importAsOf(ctx, o, c.AsOf)
@@ -105,7 +143,7 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 		return err
 	}
 	if ctx.Err() != nil {
-		err = errors.New("interrupted: run the same command again to import the rest")
+		err = errInterruptedImport
 	}
 	if err := errors.Join(err, e.printImport(report, c.JSON)); err != nil {
 		return err
@@ -221,7 +259,7 @@ func (c *appImportCmd) reading() (o source.Options, err error) {
 	return o, nil
 }
 
-// leftLines writes lines that were not taken.
+// leftLines writes the file of --rejects.
 type leftLines struct {
 	mu sync.Mutex
 	w  *bufio.Writer
@@ -261,22 +299,29 @@ func (p profile) bringIn() func(ctx context.Context, b *loader.Batch) (*loader.A
 	}
 }
 
-// uploads returns what sends the content of a file to the nodes, in turn.
-func (p profile) uploads() (func(ctx context.Context, id string, size int64, content io.Reader) error, error) {
+// transferClient returns a client that keeps its connections, and the nodes' base URLs.
+func (p profile) transferClient() (_ *http.Client, bases []string, _ error) {
 	conf, err := p.tls()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	var bases []string
 	for _, server := range p.Servers {
 		if base, ok := httpURL(server); ok {
 			bases = append(bases, base)
 		}
 	}
 	if len(bases) == 0 {
-		return nil, misused("none of the servers has an HTTP address: add one as http://host:port")
+		return nil, nil, misused("none of the servers has an HTTP address: add one as http://host:port")
 	}
-	hc := &http.Client{Transport: &http.Transport{TLSClientConfig: conf, MaxIdleConnsPerHost: 64}}
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf, MaxIdleConnsPerHost: 64}}, bases, nil
+}
+
+// uploads returns a function that sends the content of a LeanCloud file to the nodes, in turn.
+func (p profile) uploads() (func(ctx context.Context, id string, size int64, content io.Reader) error, error) {
+	hc, bases, err := p.transferClient()
+	if err != nil {
+		return nil, err
+	}
 	var turn atomic.Uint32
 	return func(ctx context.Context, id string, size int64, content io.Reader) error {
 		if operatorkey.Is(p.MasterKey) {

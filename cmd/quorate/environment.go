@@ -116,7 +116,7 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 // variables with that prefix.
 func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
-	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE")
+	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE", downloadHeadersVariable)
 	for _, flag := range ctx.Selected().Flags {
 		known = append(known, variableOf(flag.Name), variableOf(flag.Name)+fileSuffix)
 	}

@@ -193,6 +193,11 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q nodeR
 	if err != nil {
 		return nil, fmt.Errorf("call %s: %w", base, err)
 	}
+	if sized, ok := body.(sizedReader); ok {
+		if req.ContentLength = sized.size; sized.size == 0 {
+			req.Body = http.NoBody
+		}
+	}
 	if p.App != "" {
 		req.Header.Set("X-Quorate-App", p.App)
 	}

@@ -84,16 +84,25 @@ func count(name string, field *int64, help string) setting {
 	}}
 }
 
+// ParseSize reads a number of bytes, or a size such as 500MB or 10GiB, up to 1024TiB.
+func ParseSize(text string) (bytes int64, ok bool) {
+	digits := strings.TrimRight(text, "kKMGTiB")
+	n, err := strconv.ParseInt(digits, 10, 64)
+	unit := map[string]int64{"": 1, "kB": 1e3, "KB": 1e3, "MB": 1e6, "GB": 1e9, "TB": 1e12, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40}[text[len(digits):]]
+	if err != nil || unit == 0 || n < 0 || n > maxBytes/unit {
+		return 0, false
+	}
+	return n * unit, true
+}
+
 func size(name string, field *int64, help string) setting {
 	const values = "bytes, or a size such as 500MB or 10GiB"
 	return setting{Setting{name, "0", values, help}, func(text string) error {
-		digits := strings.TrimRight(text, "kKMGTiB")
-		n, err := strconv.ParseInt(digits, 10, 64)
-		unit := map[string]int64{"": 1, "kB": 1e3, "KB": 1e3, "MB": 1e6, "GB": 1e9, "TB": 1e12, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40}[text[len(digits):]]
-		if err != nil || unit == 0 || n < 0 || n > maxBytes/unit {
+		n, ok := ParseSize(text)
+		if !ok {
 			return fmt.Errorf("is %q, expected %s, up to 1024TiB", text, values)
 		}
-		*field = n * unit
+		*field = n
 		return nil
 	}}
 }

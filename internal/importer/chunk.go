@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"hash"
+	"io/fs"
 	"sync/atomic"
 
 	"github.com/cespare/xxhash/v2"
@@ -17,6 +18,11 @@ type item struct {
 	key    string // whose order with others counts: its conversation
 	client string // of a thread, once it was checked: whose it is
 	of     *chunk
+
+	// Only records of the history format have these.
+	file        string
+	part        *Part // that counts it
+	attachments fs.FS // nil if it has none
 
 	revised bool // nodes take more of it than they once did
 

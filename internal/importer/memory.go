@@ -141,6 +141,19 @@ func (m *memory) reset(durable bool) error {
 	return nil
 }
 
+// useFor empties the memory unless it was last used for the same input.
+func (m *memory) useFor(input string) error {
+	sum := sha256.Sum256([]byte(input))
+	if _, ok := m.has(mark(sum[:])); ok {
+		return nil
+	}
+	if err := m.reset(true); err != nil {
+		return err
+	}
+	m.add(mark(sum[:]), 0)
+	return nil
+}
+
 // forget has everything sent again the next time.
 func (m *memory) forget() error {
 	if m.path == "" {

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -53,6 +54,19 @@ type Report struct {
 
 	// Withheld are the imported conversations that a source cluster no longer exports. They stay, and are not updated.
 	Withheld List `json:"withheld,omitzero"`
+
+	HistoryReport
+}
+
+// HistoryReport has what only [History] and [Translate] report. Their parts are record types, and not files.
+type HistoryReport struct {
+	From       string   `json:"from,omitempty"`       // the sources' format
+	Invalid    List     `json:"invalid,omitzero"`     // errors in the files, each as "FILE:LINE: CAUSE"
+	Lost       []Reason `json:"lost,omitempty"`       // what the sources have and the import does not keep
+	Duplicates int64    `json:"duplicates,omitempty"` // records that repeat another, which the parts do not count
+	Mapped     int      `json:"mapped,omitempty"`     // ids that change, and that the id map did not have
+	IDMap      string   `json:"idMap,omitempty"`      // the file to which they were added
+	Outside    int      `json:"outside,omitempty"`    // of Translate: conversations and messages that records need and no file has
 }
 
 // Skipped is a file or directory that was not read.
@@ -128,7 +142,8 @@ type Reason struct {
 	Taken bool   `json:"taken,omitempty"` // but for what the text says
 	Gone  bool   `json:"gone,omitempty"`  // with its conversation or membership: nothing is to be done
 	Count int64  `json:"count"`
-	Line  int64  `json:"line"` // the first one
+	Line  int64  `json:"line"`           // the first one
+	File  string `json:"file,omitempty"` // of that line, if the part is not a file
 }
 
 // Remark is about one line.
@@ -172,7 +187,9 @@ func (p *Part) reason(r Reason) {
 	switch {
 	case i >= 0:
 		p.Reasons[i].Count += r.Count
-		p.Reasons[i].Line = min(p.Reasons[i].Line, r.Line)
+		if first := &p.Reasons[i]; compareLines(r, *first) < 0 {
+			first.File, first.Line = r.File, r.Line
+		}
 	case len(p.Reasons) < mostReasons:
 		p.Reasons = append(p.Reasons, r)
 	default:
@@ -196,7 +213,16 @@ func (p *Part) end(m Mode, name string) {
 	if p.Left > 0 || m == Take && p.Unconfirmed > 0 || m != DryRun && p.lockout.Load() || m == Verify && p.Added+p.Changed+p.Deleted > 0 {
 		p.State = Some
 	}
-	slices.SortStableFunc(p.Reasons, func(a, b Reason) int { return int(a.Line - b.Line) })
+	p.sortReasons()
+}
+
+func compareLines(a, b Reason) int {
+	return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
+}
+
+// sortReasons orders the reasons by their first lines, and sums up those that had no room.
+func (p *Part) sortReasons() {
+	slices.SortStableFunc(p.Reasons, compareLines)
 	if p.unkept > 0 {
 		p.Reasons = append(p.Reasons, Reason{Text: "other reasons", Count: p.unkept})
 	}
@@ -221,7 +247,7 @@ func (r *Report) Unread() (n int) {
 }
 
 // Complete tells whether all data was read, and nothing was left of what can be taken.
-func (r *Report) Complete() bool { return r.Unread() == 0 && r.partsComplete() }
+func (r *Report) Complete() bool { return r.Unread() == 0 && r.Invalid.Count == 0 && r.partsComplete() }
 
 func (r *Report) partsComplete() bool {
 	for _, p := range r.Parts {

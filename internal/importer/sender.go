@@ -7,14 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"hash/maphash"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/internal/backoff"
 	"github.com/quorate/quorate/internal/importer/leancloud/source"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/plural"
@@ -24,10 +21,7 @@ import (
 )
 
 const (
-	batchBytes  = 2 << 20
 	mostObjects = 500 // or conversations: each is a command of its own, or several
-	firstPause  = 100 * time.Millisecond
-	mostPause   = 10 * time.Second
 	sayEvery    = 10 * time.Second
 )
 
@@ -56,69 +50,16 @@ type sender struct {
 	lossy      atomic.Bool // a line has a loss
 }
 
-// batch is lines on their way.
-type batch struct {
-	items []item
-	size  int
-	most  int // lines
-}
-
-func (b *batch) add(i item) { b.items, b.size = append(b.items, i), b.size+len(i.text) }
-
-// at returns the item that a node names.
-func (b *batch) at(i int) *item { return &b.items[min(max(i, 0), len(b.items)-1)] }
-
-func (b *batch) texts() []json.RawMessage {
-	texts := make([]json.RawMessage, len(b.items))
-	for i := range b.items {
-		texts[i] = b.items[i].text
-	}
-	return texts
-}
-
-// full tells whether a line has to wait for the next batch. What one user and a service
-// have said to each other stays together if it can: the newest comes first.
-func (b *batch) full(i *item) bool {
-	most := batchBytes
-	if i.client != "" && i.client == b.items[len(b.items)-1].client {
-		most = loader.MaxBytes - source.MaxLine
-	}
-	return len(b.items) == b.most || b.size+len(i.text) > most
-}
-
-// bringFile reads a file and sends its lines. Lines with one key go the same way, and so
-// stay in their order.
+// bringFile reads a file and sends its lines.
 func (s *sender) bringFile(ctx context.Context, f *source.File) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var all sync.WaitGroup
-	ways := make([]chan *batch, s.Parallel)
-	for i := range ways {
-		ways[i] = make(chan *batch, 1) // the next one is ready when a node has answered
-		all.Go(func() {
-			for b := range ways[i] {
-				if err := s.bring(ctx, b); err != nil {
-					cancel(err)
-				}
-			}
-		})
+	size := loader.MaxItems
+	if s.name == loader.Objects || s.name == loader.Conversations {
+		size = mostObjects
 	}
-	err := s.read(ctx, f, ways)
-	for _, way := range ways {
-		close(way)
-	}
-	all.Wait()
-	if cause := context.Cause(ctx); cause != nil {
-		return cause
-	}
-	return err
+	return s.inLanes(ctx, size, s.bring, func(out *lanes) error { return s.read(f, out) })
 }
 
-func (s *sender) read(ctx context.Context, f *source.File, ways []chan *batch) error {
-	out := &sorter{ctx: ctx, seed: maphash.MakeSeed(), ways: ways, waiting: make([]*batch, len(ways)), most: loader.MaxItems}
-	if s.name == loader.Objects || s.name == loader.Conversations {
-		out.most = mostObjects
-	}
+func (s *sender) read(f *source.File, out *lanes) error {
 	// Of conversations that are not in the sources there may be something to say each time.
 	chunks := map[bool]*chunk{true: newChunk(s.name + " " + s.class), false: newChunk(s.name + " " + s.class)}
 	end := func(listed bool) error {
@@ -154,7 +95,7 @@ func (s *sender) read(ctx context.Context, f *source.File, ways []chan *batch) e
 }
 
 // send sends the lines of a chunk, unless they were taken before.
-func (s *sender) send(c *chunk, out *sorter) error {
+func (s *sender) send(c *chunk, out *lanes) error {
 	items := c.close()
 	c.salt = s.cacheSalt()
 	if gone, ok := s.memory.done(c); ok && s.op == "" {
@@ -173,51 +114,6 @@ func (s *sender) send(c *chunk, out *sorter) error {
 		}
 	}
 	return nil
-}
-
-// sorter puts lines into batches. Lines with one key go the same way, and so stay in their
-// order.
-type sorter struct {
-	ctx     context.Context //nolint:containedctx // of one call
-	seed    maphash.Seed
-	ways    []chan *batch
-	waiting []*batch
-	most    int // lines in a batch
-}
-
-func (o *sorter) add(i item) error {
-	way := int(maphash.String(o.seed, i.key+i.client) % uint64(len(o.ways)))
-	if b := o.waiting[way]; b != nil && b.full(&i) {
-		if err := o.depart(way); err != nil {
-			return err
-		}
-	}
-	if o.waiting[way] == nil {
-		o.waiting[way] = &batch{most: o.most}
-	}
-	o.waiting[way].add(i)
-	return nil
-}
-
-func (o *sorter) depart(way int) error {
-	b := o.waiting[way]
-	o.waiting[way] = nil
-	if b == nil {
-		return nil
-	}
-	select {
-	case o.ways[way] <- b:
-		return nil
-	case <-o.ctx.Done():
-		return context.Cause(o.ctx)
-	}
-}
-
-func (o *sorter) flush() (err error) {
-	for way := range o.ways {
-		err = errors.Join(err, o.depart(way))
-	}
-	return err
 }
 
 // remark reports on a line, whose key is "" if it cannot be read.
@@ -277,67 +173,9 @@ func (s *sender) fitted(text []byte) ([]byte, error) {
 	}
 }
 
-// errBusy is why a batch is sent again of which nothing was taken.
-var errBusy = errors.New("its shards do not answer")
-
 // bring sends a batch until there is an answer for all of it.
 func (s *sender) bring(ctx context.Context, b *batch) error {
 	return s.deliver(ctx, b, s.ask, s.answered)
-}
-
-// call sends a batch without items until it is answered.
-func (o *Options) call(ctx context.Context, b *loader.Batch) (answer *loader.Answer, err error) {
-	err = o.patiently(ctx, func() (_ bool, err error) {
-		answer, err = o.Send(ctx, b)
-		return false, err
-	})
-	return answer, err
-}
-
-// deliver sends items, and then those that the node wants again.
-func (o *Options) deliver(ctx context.Context, b *batch, request func(*batch) *loader.Batch, answered func(*batch, *loader.Answer)) error {
-	return o.patiently(ctx, func() (better bool, err error) {
-		answer, err := o.Send(ctx, request(b))
-		if err != nil {
-			return false, err
-		}
-		answered(b, answer)
-		rest := b.only(answer.Again)
-		if len(rest.items) == 0 {
-			return true, nil
-		}
-		better = len(rest.items) < len(b.items)
-		b = rest
-		return better, errBusy
-	})
-}
-
-// patiently tries something until there is no error, or none would help. Better tells that
-// a part of it was done.
-func (o *Options) patiently(ctx context.Context, try func() (better bool, err error)) error {
-	began := clock.System()
-	retry := backoff.Policy{First: firstPause, Max: mostPause}
-	for pause := retry.First; ; pause = retry.Next(pause) {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		better, err := try()
-		if err == nil {
-			return nil
-		}
-		if better {
-			began, pause = clock.System(), firstPause
-		}
-		if errors.Is(err, ErrFinal) || clock.System().Sub(began) > o.Patience {
-			return err
-		}
-		if pause == firstPause<<3 {
-			o.Say("no node is accepting data, retrying for %v: %v", o.Patience, err)
-		}
-		if err := clock.Sleep(ctx, pause); err != nil {
-			return err
-		}
-	}
 }
 
 // wouldBe tells whether what a node misses would be there by then, if this were no dry run.
@@ -361,17 +199,6 @@ func (s *sender) ask(b *batch) *loader.Batch {
 		s.describe(ask, b)
 	}
 	return ask
-}
-
-// only returns the part of a batch that has these items.
-func (b *batch) only(items []int) *batch {
-	rest := &batch{}
-	for _, i := range items {
-		if i >= 0 && i < len(b.items) {
-			rest.add(b.items[i])
-		}
-	}
-	return rest
 }
 
 func (s *sender) answered(b *batch, a *loader.Answer) {

@@ -15,19 +15,19 @@ import (
 const noUndo = "imports cannot be undone until the cluster has a newer format level: " + release.UpgradeAdvice
 
 // identify makes all further batches of the run carry the id that a node has offered.
-func (r *run) identify(node *loader.Answer) {
+func (o *Options) identify(node *loader.Answer) {
 	if node.Import == 0 {
-		if r.Mode == Take && node.Revision >= loader.Revision { // older nodes delete nothing
-			r.Say("warning: %s", noUndo)
+		if o.Mode == Take && node.Revision >= loader.Revision { // older nodes delete nothing
+			o.Say("warning: %s", noUndo)
 		}
 		return
 	}
 	var names []string
-	for _, path := range r.Paths {
+	for _, path := range o.Paths {
 		names = append(names, filepath.Base(path))
 	}
-	send, from := r.Send, fmt.Sprintf("%.200s", strings.Join(names, " "))
-	r.Send = func(ctx context.Context, b *loader.Batch) (*loader.Answer, error) {
+	send, from := o.Send, fmt.Sprintf("%.200s", strings.Join(names, " "))
+	o.Send = func(ctx context.Context, b *loader.Batch) (*loader.Answer, error) {
 		b.Import, b.Source = node.Import, from
 		return send(ctx, b)
 	}
@@ -75,6 +75,7 @@ func Undo(ctx context.Context, o Options, ids []int64, report func(UndoEvent)) (
 	o = o.withDefaults()
 	if o.Mode == Take {
 		forgetFileScans(o.Memory) // restored files may have old URLs
+		forgetHistory(o.Memory)
 	}
 	for _, id := range slices.Backward(slices.Compact(slices.Sorted(slices.Values(ids)))) {
 		for _, part := range []string{loader.Conversations, loader.Objects} {

@@ -1,0 +1,149 @@
+package plan
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxReplaced bounds [IDMap.Replaced].
+const maxReplaced = 20
+
+// dependent is what decides the id of a topic or a private chat. It has the source's ids.
+type dependent struct {
+	kind   string
+	parent wire.ConversationID
+	user   wire.UserID
+}
+
+var errRedeclared = errors.New("an earlier record has the same id, but another kind, other users or another parent")
+
+// declare learns a conversation's final id from its record. If another conversation of the source is the same direct
+// chat, it returns that chat's id.
+func (m *IDMap) declare(c *format.Conversation) (shared wire.ConversationID, _ error) {
+	earlierID, wasDeclared := m.declared[c.ID]
+	earlier, wasDependent := m.dependents[c.ID]
+	if c.Parent() != "" {
+		d := dependent{kind: c.Kind, parent: c.Parent()}
+		if len(c.Users) > 0 {
+			d.user = c.Users[0]
+		}
+		if wasDeclared || wasDependent && earlier != d {
+			return "", errRedeclared
+		}
+		if isOrdinary(c.Community) && len(c.Community) > wire.MaxCommunityIDBytes { // a valid id stays, with or without topics
+			return "", fmt.Errorf("only a group whose id has at most %d bytes can have topics: shorten the id of its community", wire.MaxCommunityIDBytes)
+		}
+		m.dependents[c.ID] = d
+		return "", nil
+	}
+	id := m.independentID(c)
+	if wasDependent || wasDeclared && earlierID != id {
+		return "", errRedeclared
+	}
+	if m.set(c.ID, id); c.Kind != format.KindDirect {
+		return "", nil
+	}
+	if first := cmp.Or(m.pairs[id], c.ID); first != c.ID {
+		return id, nil
+	}
+	m.pairs[id] = c.ID
+	return "", nil
+}
+
+func (m *IDMap) independentID(c *format.Conversation) wire.ConversationID {
+	mapped := format.Conversation{ID: c.ID, Kind: c.Kind}
+	for _, user := range c.Users {
+		mapped.Users = append(mapped.Users, m.user(user))
+	}
+	if id, derived := loader.DerivedID(m.app, &mapped); derived {
+		return id
+	}
+	_, hasRoom := state.ThreadOf(c.ID, "")
+	if !isOrdinary(c.ID) || c.Kind == format.KindAccount && !hasRoom {
+		return hashedConversation(c.ID)
+	}
+	return c.ID
+}
+
+// isOrdinary reports whether an id is valid, and not of the kind that only the cluster makes.
+func isOrdinary(id wire.ConversationID) bool {
+	return wire.ValidID(string(id)) == nil && !strings.Contains(string(id), "~")
+}
+
+func hashedConversation(id wire.ConversationID) wire.ConversationID {
+	return wire.ConversationID(hashed(string(id), hashDigits))
+}
+
+// declareDependents derives the ids of topics and private chats, once all their parents are known. If a parent's id is
+// too long for that, the conversation gets an ordinary id, and the cluster refuses it with the reason.
+func (m *IDMap) declareDependents() {
+	for _, from := range slices.Sorted(maps.Keys(m.dependents)) {
+		d := m.dependents[from]
+		parent := m.conversation(d.parent)
+		c := format.Conversation{ID: from, Kind: d.kind, Community: parent, Account: parent}
+		if d.user != "" {
+			c.Users = []wire.UserID{m.user(d.user)}
+		}
+		id, _ := loader.DerivedID(m.app, &c)
+		if wire.ValidID(string(id)) != nil {
+			id = hashedConversation(from)
+		}
+		m.set(from, id)
+	}
+}
+
+// set records a conversation's final id.
+func (m *IDMap) set(from, to wire.ConversationID) {
+	m.declared[from] = to
+	saved, wasSaved := m.saved[from]
+	if cmp.Or(saved, from) == to {
+		return
+	}
+	one := Mapping{conversationKind, string(from), string(to)}
+	if wasSaved && len(m.Replaced) < maxReplaced {
+		m.Replaced = append(m.Replaced, one)
+	}
+	m.saved[from] = to
+	m.add(one)
+}
+
+// knowsConversations reports whether every conversation that a record names has been declared.
+func (m *IDMap) knowsConversations(r format.Record) bool {
+	if message, ok := r.(*format.Message); ok && message.Account == "" { // the usual case, without reflection
+		return m.declared[message.Conversation] != ""
+	}
+	known := true
+	format.MapIDs(r, format.IDMapper{Conversation: func(id wire.ConversationID) wire.ConversationID {
+		known = known && m.declared[id] != ""
+		return id
+	}})
+	return known
+}
+
+// conversation returns the final id of a conversation, which the files need not declare.
+func (m *IDMap) conversation(id wire.ConversationID) wire.ConversationID {
+	if final := cmp.Or(m.declared[id], m.saved[id]); final != "" {
+		return final
+	}
+	_, isPrivateChat := state.ServiceOf(id)
+	switch valid := wire.ValidID(string(id)) == nil; {
+	case isOrdinary(id), valid && (state.IsPair(id) || id == state.BroadcastLog):
+		return id
+	case valid && id.Community() != "":
+		m.set(id, wire.MovedTopicID(m.app, m.conversation(id.Community()), id))
+	case valid && isPrivateChat:
+		return id
+	default:
+		m.set(id, hashedConversation(id))
+	}
+	return m.declared[id]
+}
