@@ -23,6 +23,7 @@ require (
 	github.com/hashicorp/memberlist v0.7.0
 	github.com/hashicorp/raft v1.8.0
 	github.com/hashicorp/raft-boltdb/v2 v2.3.0
+	github.com/kyokomi/emoji/v2 v2.2.14
 	github.com/minio/minio-go/v7 v7.1.0
 	github.com/pires/go-proxyproto v0.15.0
 	github.com/quic-go/quic-go v0.67.0

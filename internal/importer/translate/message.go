@@ -1,0 +1,272 @@
+package translate
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/importer/reader"
+	"github.com/quorate/quorate/wire"
+)
+
+// Message is one copy of a message, with what is nested in it. Overlapping pages and exports give several copies.
+type Message struct {
+	format.Message
+
+	Reactions []format.Reaction // their conversation and message may be empty
+	Pinned    bool
+	// ReactionCount is how many reactions the source has counted. It may list fewer.
+	ReactionCount int64
+	// Withheld says why the message must not be imported, for the report.
+	Withheld string
+	// Order sorts messages with the same time. With 0, they stay in the order of the files.
+	Order int64
+
+	at     reader.Position
+	votes  []format.Vote
+	voters map[wire.UserID]int // positions in votes
+}
+
+// digest identifies something by two strings, without keeping them.
+type digest [16]byte
+
+func digestOf(a, b string) digest {
+	sum := sha256.Sum256([]byte(strconv.Itoa(len(a)) + ":" + a + b))
+	return digest(sum[:len(digest{})])
+}
+
+// indexed is what is known about a message between the passes. It describes the copy that counts.
+type indexed struct {
+	chat      *Chat
+	rank      int64
+	time      format.Time
+	reactions int32 // counted by the source, and not sent yet
+	withheld  bool
+	removed   bool // deleted or recalled
+	sent      bool
+}
+
+func (i indexed) hidden() bool {
+	return i.chat != nil && (i.withheld || i.chat.Deleted || i.time <= i.chat.Truncated)
+}
+
+// tie holds the messages of one conversation and time, until all have come and can be sorted.
+type tie struct {
+	count   int
+	waiting []*Message
+}
+
+func (o *Output) key(conversation wire.ConversationID, id wire.MessageID) digest {
+	if o.GlobalIDs {
+		conversation = ""
+	}
+	return digestOf(string(conversation), string(id))
+}
+
+func (m *Message) tieKey() digest {
+	return digestOf(string(m.Conversation), strconv.FormatInt(int64(m.Time), 10))
+}
+
+// rank orders the copies of a message.
+func (m *Message) rank() int64 {
+	switch {
+	case m.Withheld != "":
+		return math.MaxInt64
+	case m.Deleted || m.Recalled:
+		return math.MaxInt64 - 1
+	}
+	return int64(m.Edited)
+}
+
+// Message takes a copy of a message, if its row is valid. The first copy with the latest edit counts.
+func (o *Output) Message(row Row, m *Message) {
+	if m.Time == 0 && m.Withheld == "" {
+		row.Fail(errors.New("the message has no time"))
+	}
+	if row.Err() != nil {
+		return
+	}
+	m.at = row.At
+	key := o.key(m.Conversation, m.ID)
+	known := o.messages[key]
+	switch {
+	case o.survey:
+		o.index(key, m)
+	case known.chat == nil: // the reader could not translate it in the first pass
+		o.index(key, m)
+		o.Message(row, m)
+	case known.chat.ID != m.Conversation:
+		row.Fail(errors.New("a message in another conversation has the same id"))
+	case known.sent || m.rank() < known.rank:
+		o.Lost(row.At, "repeated copies of a message are imported once", 1)
+	default:
+		known.sent = true
+		o.messages[key] = known
+		o.sendInOrder(m)
+	}
+}
+
+func (o *Output) index(key digest, m *Message) {
+	known, chat := o.messages[key], o.Chat(m.at, m.Conversation)
+	if known.chat == nil && m.Order != 0 {
+		// Most messages are alone in their time, and get no tie of their own.
+		t, seen := o.ties[m.tieKey()]
+		if seen && t == nil {
+			t = &tie{count: 1}
+		}
+		if o.ties[m.tieKey()] = t; t != nil {
+			t.count++
+		}
+	}
+	if known.chat == nil || m.rank() > known.rank {
+		known.chat, known.rank, known.time = chat, m.rank(), m.Time
+		known.withheld, known.removed = m.Withheld != "", m.Deleted || m.Recalled
+		o.messages[key] = known
+	}
+	if m.Withheld == "" {
+		chat.noteMessage(m)
+	}
+}
+
+func (o *Output) sendInOrder(m *Message) {
+	if m.Order != 0 {
+		if t := o.ties[m.tieKey()]; t != nil {
+			if t.waiting = append(t.waiting, m); len(t.waiting) >= t.count {
+				o.release(t)
+			}
+			return
+		}
+	}
+	o.send(m)
+}
+
+func (o *Output) release(t *tie) {
+	slices.SortStableFunc(t.waiting, func(a, b *Message) int { return cmp.Compare(a.Order, b.Order) })
+	for _, m := range t.waiting {
+		o.send(m)
+	}
+	t.waiting = nil
+}
+
+func (o *Output) send(m *Message) {
+	key := o.key(m.Conversation, m.ID)
+	known := o.messages[key]
+	if known.hidden() {
+		o.Lost(m.at, cmp.Or(m.Withheld, "truncated messages, and those of conversations that are not imported, are left out"), 1)
+		return
+	}
+	if m.Deleted {
+		o.emit(m.at, &format.Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Deletion: m.Deletion})
+		return
+	}
+	o.detach(m, &m.Thread)
+	o.detach(m, &m.ReplyTo)
+	if known.removed {
+		o.emit(m.at, &format.Message{
+			InConversation: m.InConversation, ID: m.ID, From: m.From, Time: m.Time,
+			Thread: m.Thread, Targets: m.Targets, Edited: m.Edited, Recalled: true,
+		})
+		return
+	}
+	known.reactions += int32(min(max(m.ReactionCount, 0), math.MaxInt32/2))
+	o.messages[key] = known
+	in, id := m.InConversation, m.ID // the sink may change the record
+	o.fitPoll(m)
+	o.emit(m.at, &m.Message)
+	if m.Pinned {
+		o.emit(m.at, &format.Pin{InConversation: in, Message: id})
+	}
+	for _, r := range m.Reactions {
+		r.InConversation, r.Message = in, id
+		o.react(m.at, r)
+	}
+	for _, v := range m.votes {
+		v.InConversation, v.Message = in, id
+		o.once(m.at, &v)
+	}
+}
+
+// fitPoll makes a poll the message's only content, or else writes it as text.
+func (o *Output) fitPoll(m *Message) {
+	p := m.Poll
+	if p == nil {
+		return
+	}
+	if m.Text != "" && m.Text != p.Question {
+		p.Question = strings.TrimSpace(m.Text + "\n" + p.Question)
+	}
+	m.Text = ""
+	if p.Question == "" || m.HasAttachments() || len(p.Options) < 2 || len(p.Options) > format.MaxPollOptions || strings.Contains(strings.Join(p.Options, ""), "\n") {
+		m.Text, m.Poll, m.votes = strings.Join(append([]string{p.Question}, p.Options...), "\n- "), nil, nil
+		o.Lost(m.at, "polls with attachments, or without 2 to 20 answers of one line, become text and lose their votes", 1)
+	}
+}
+
+// Vote adds one answer to a user's vote.
+func (m *Message) Vote(user wire.UserID, option int) {
+	i, ok := m.voters[user]
+	if !ok {
+		if m.voters == nil {
+			m.voters = map[wire.UserID]int{}
+		}
+		i, m.voters[user], m.votes = len(m.votes), len(m.votes), append(m.votes, format.Vote{User: user})
+	}
+	if v := &m.votes[i]; !slices.Contains(v.Options, uint32(option)) {
+		v.Options = append(v.Options, uint32(option))
+	}
+}
+
+// detach removes a reference to a message that is withheld, or is in another conversation.
+func (o *Output) detach(m *Message, id *wire.MessageID) {
+	if *id == "" || *id == m.ID {
+		*id = ""
+		return
+	}
+	if target := o.messages[o.key(m.Conversation, *id)]; target.hidden() || target.chat != nil && target.chat.ID != m.Conversation {
+		*id = ""
+		o.Lost(m.at, "replies to a hidden message, or to one in another conversation, become ordinary messages", 1)
+	}
+}
+
+// Reaction takes a reaction that has a row of its own, if that is valid. It needs [Output.GlobalIDs].
+func (o *Output) Reaction(row Row, r format.Reaction) {
+	if !o.survey && row.Err() == nil {
+		o.react(row.At, r)
+	}
+}
+
+func (o *Output) react(at reader.Position, r format.Reaction) {
+	key := o.key(r.Conversation, r.Message)
+	switch known := o.messages[key]; {
+	case known.chat == nil:
+		o.Lost(at, "reactions to messages that are not in the files are not imported", 1)
+	case known.hidden() || known.removed:
+		o.Lost(at, "reactions to deleted or hidden messages are not imported", 1)
+	default:
+		if r.Conversation = known.chat.ID; o.once(at, &r) {
+			known.reactions--
+			o.messages[key] = known
+		}
+	}
+}
+
+func (o *Output) finishMessages() {
+	// A tie is incomplete only if copies of a message differ in their time.
+	maps.DeleteFunc(o.ties, func(_ digest, t *tie) bool { return t == nil || len(t.waiting) == 0 })
+	for _, key := range slices.SortedFunc(maps.Keys(o.ties), func(a, b digest) int { return slices.Compare(a[:], b[:]) }) {
+		o.release(o.ties[key])
+	}
+	missing := map[*Chat]int{}
+	for _, known := range o.messages {
+		missing[known.chat] += max(int(known.reactions), 0)
+	}
+	for _, c := range o.chats.all {
+		o.Lost(c.At, "reactions that the source counts, but whose users it does not list, are not imported", missing[c])
+	}
+}
