@@ -40,6 +40,9 @@ func (a app) message(row translate.Row) {
 	}
 	a.files(row, m)
 	a.poll(row, m)
+	if !row.HasKey("message") && !m.Deleted && len(m.Files) == 0 && m.Poll == nil {
+		row.Fail(errors.New(`"message" is missing`))
+	}
 	m.Custom = translate.Custom(row.Pick("custom_type", "data", "sorted_metaarray", "extended_message_payload"))
 	a.LostIf(row.Bool("is_reply_to_channel") && m.Thread != "", row.At, "replies that were also shown in the channel appear only in their thread")
 	a.Message(row, m)
@@ -57,8 +60,8 @@ func messageID(id int64) wire.MessageID {
 
 func channelOf(row translate.Row) wire.ConversationID {
 	url := row.String("channel_url")
-	if url == "" && row.Parent != nil {
-		url = row.Parent.String("channel_url")
+	if url == "" {
+		url = row.Parent("channel_url").String("channel_url")
 	}
 	if url == "" {
 		row.Fail(errors.New(`"channel_url" is missing`))
@@ -68,7 +71,7 @@ func channelOf(row translate.Row) wire.ConversationID {
 
 // sender reads who sent a message. Only an admin message may come from the app.
 func (a app) sender(row translate.Row, m *translate.Message) {
-	kind := strings.ToUpper(row.String("type", "message_type"))
+	kind := strings.ToUpper(strings.TrimSpace(row.String("type", "message_type")))
 	m.From = row.User("user_id", "sender_id", "user.user_id")
 	if name := row.String("nickname", "sender_nickname", "user.nickname"); name != "" {
 		a.Profile(row, format.User{ID: m.From, Name: name}, -1)

@@ -33,7 +33,7 @@ func lists() []string {
 func recognize(files fs.FS) bool {
 	return translate.Sniff(files, lists(), func(row translate.Row) bool {
 		return !row.HasKey("objectId") &&
-			(row.Has("channel_url") || row.List != "" && row.Parent.Has("channel_url") || row.Has("user_id") && row.HasKey("nickname"))
+			(row.Has("channel_url") || row.Has("message_id") && row.Parent("channel_url").Has("channel_url") || row.Has("user_id") && row.HasKey("nickname"))
 	})
 }
 

@@ -141,6 +141,8 @@ func (a *app) poll(row translate.Row, m *translate.Message) {
 func (a *app) attachments(row translate.Row, m *translate.Message) {
 	if row.Has("shared_location") {
 		place := row.Object.Object("shared_location")
+		place.Require("latitude")
+		place.Require("longitude")
 		m.Location = &format.Location{Latitude: place.Number("latitude"), Longitude: place.Number("longitude")}
 	}
 	for _, attachment := range row.Objects("attachments") {

@@ -32,10 +32,9 @@ func recognize(files fs.FS) bool {
 		switch {
 		case row.HasKey("objectId"):
 			return false
-		case row.List != "" && row.Parent.IsObject("user"):
-			return row.Parent.Object("user").Has("role")
-		case row.List != "" && row.Parent.IsObject("channel"):
-			return row.Parent.Object("channel").Has("cid")
+		case row.List != "" && row.Has("id", "message_id") && !row.Has("channel_url", "cid"):
+			parent := row.Parent("channel", "user")
+			return parent.Object("channel").Has("cid") || parent.Object("user").Has("role")
 		}
 		return isEnvelope(row) || row.Has("cid") && row.Has("id") || row.IsObject("channel") && row.Object.Object("channel").Has("cid") ||
 			row.Lists && row.IsObject("user")
@@ -67,8 +66,10 @@ func (a *app) row(row translate.Row) {
 	case isEnvelope(row):
 		kind := row.String("type")
 		a.entity(inner(row, row.Object.Object("item", "data")), kind, "")
+	case row.List == "messages" && row.Has("cid"):
+		a.message(row, "")
 	case row.List == "messages":
-		a.message(row, channelID(row.Parent.Object("channel"), "id", "type", "member_ids"))
+		a.message(row, channelID(row.Parent("channel").Object("channel"), "id", "type", "member_ids"))
 	case row.List == "reactions":
 		a.Reaction(row, a.reaction(row.At, row.Object))
 	case row.Has("cid") && row.Has("text", "user", "attachments"):

@@ -75,6 +75,8 @@ func (a app) body(row translate.Row, m *translate.Message) {
 		case kind == "TIMTextElem":
 			text.WriteString(content.String("Text"))
 		case kind == "TIMLocationElem" && m.Location == nil:
+			content.Require("Latitude")
+			content.Require("Longitude")
 			m.Location = &format.Location{Latitude: content.Number("Latitude"), Longitude: content.Number("Longitude")}
 			text.WriteString(content.String("Desc"))
 		case slices.Contains([]string{"TIMImageElem", "TIMSoundElem", "TIMFileElem", "TIMVideoFileElem"}, kind):

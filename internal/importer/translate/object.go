@@ -285,11 +285,7 @@ func ParseTime(value string) (format.Time, error) {
 	case value == "":
 		return 0, nil
 	case err != nil || strings.Trim(fraction, "0123456789") != "":
-		t, err := time.Parse(time.RFC3339Nano, strings.ToUpper(strings.Replace(value, " ", "T", 1)))
-		if err != nil {
-			return 0, errTime
-		}
-		return format.Time(max(t.UnixMilli(), 0)), nil
+		return parseDate(value)
 	case n == 0 || n == -1:
 		return 0, nil
 	case n < minSeconds || n >= maxMillis:
@@ -299,6 +295,17 @@ func ParseTime(value string) (format.Time, error) {
 		return format.Time(n*1000 + millis), nil
 	}
 	return format.Time(n), nil
+}
+
+// parseDate parses RFC 3339, and the shorter zones that databases write.
+func parseDate(value string) (format.Time, error) {
+	value = strings.ToUpper(strings.Replace(value, " ", "T", 1))
+	for _, zone := range []string{"Z07:00", "Z0700", "Z07"} {
+		if t, err := time.Parse("2006-01-02T15:04:05"+zone, value); err == nil {
+			return format.Time(max(t.UnixMilli(), 0)), nil
+		}
+	}
+	return 0, errTime
 }
 
 // nested returns a field's value if it starts with a bracket, also from inside a string.

@@ -3,12 +3,14 @@ package translate
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"iter"
 	"path"
 	"slices"
 	"strings"
@@ -34,15 +36,29 @@ type Row struct {
 	At reader.Position
 	// List is the key of the streamed list that the row is an element of, or "".
 	List string
-	// Parent has the fields that precede that list. It follows as a row of its own, with [Row.Lists] set.
-	Parent *Object
-	// Lists reports whether the row had streamed lists, which are not among its fields.
+	// Lists reports whether the row had streamed lists, which are not among its fields. It follows their elements.
 	Lists bool
+
+	parent  *Object // the fields that precede the list
+	scanner *scanner
+}
+
+// Parent returns the object whose list the row is an element of, or an empty one. If none of the keys precedes the
+// list, it reads ahead to the end of that object.
+func (r Row) Parent(keys ...string) *Object {
+	switch {
+	case r.parent == nil:
+		return newObject()
+	case r.parent.Has(keys...):
+		return r.parent
+	}
+	return r.scanner.wholeParent()
 }
 
 // scanner streams the rows of a file. JSON may hold any number of objects and arrays of objects, so that one reader
 // takes JSON Lines, an array, and concatenated responses of an API.
 type scanner struct {
+	files fs.FS
 	file  string
 	lists []string // the keys of arrays that may be too long for a row
 	visit func(Row) error
@@ -53,6 +69,35 @@ type scanner struct {
 	start   int64   // the offset of the current row
 	breaks  []int64 // the offsets of the line breaks after start
 	line    int64   // the line of start
+
+	parents int // the objects with lists that have been visited
+	ahead   lookahead
+}
+
+// lookahead is a second reading of the file, which yields the objects that have lists. It only moves forward.
+type lookahead struct {
+	next    func() (*Object, bool)
+	stop    func()
+	parents int
+	last    *Object
+}
+
+func (s *scanner) wholeParent() *Object {
+	a := &s.ahead
+	if a.next == nil {
+		a.next, a.stop = iter.Pull(func(yield func(*Object) bool) {
+			_, _ = scan(s.files, s.file, s.lists, func(row Row) error { // the first reading reports a failure
+				if row.Lists && !yield(row.Object) {
+					return errStop
+				}
+				return nil
+			})
+		})
+	}
+	for ; a.parents <= s.parents; a.parents++ {
+		a.last, _ = a.next()
+	}
+	return cmp.Or(a.last, newObject())
 }
 
 // Read feeds the decoder, notes the line breaks, and stops at a row that is too long.
@@ -85,7 +130,8 @@ func scan(files fs.FS, name string, lists []string, visit func(Row) error) (read
 		return reader.Position{File: name}, err
 	}
 	defer func() { _ = text.Close() }() // only read
-	s := &scanner{file: name, lists: lists, visit: visit, input: text, line: 1}
+	s := &scanner{files: files, file: name, lists: lists, visit: visit, input: text, line: 1, ahead: lookahead{stop: func() {}}}
+	defer func() { s.ahead.stop() }()
 	if extension(name) == ".csv" {
 		err = s.csv()
 		return reader.Position{File: name, Line: s.line}, err
@@ -155,6 +201,9 @@ func (s *scanner) object() error {
 	if _, err := s.decoder.Token(); err != nil {
 		return err
 	}
+	if row.Lists {
+		s.parents++
+	}
 	return s.visit(row)
 }
 
@@ -175,7 +224,7 @@ func (s *scanner) list(key string, parent *Object) error {
 		return fmt.Errorf("%q is not a list", key)
 	}
 	for s.decoder.More() {
-		row := Row{Object: newObject(), List: key, Parent: parent}
+		row := Row{Object: newObject(), List: key, parent: parent, scanner: s}
 		raw, err := s.raw(row.Object)
 		if err != nil {
 			return err
@@ -194,16 +243,22 @@ func (s *scanner) list(key string, parent *Object) error {
 	return err
 }
 
-// delimiter returns the most frequent separator in the first line.
-func delimiter(start []byte) (best byte) {
-	header, _, _ := bytes.Cut(bytes.TrimSpace(start), []byte("\n"))
-	best = ','
-	for _, c := range []byte(";\t|") {
-		if bytes.Count(header, []byte{c}) > bytes.Count(header, []byte{best}) {
-			best = c
+// dialect sets the separator to the most frequent one in the first line. A space after it is dropped if the first line
+// has one after each.
+func dialect(r *csv.Reader, start []byte) error {
+	header, _, _ := strings.Cut(strings.TrimSpace(string(start)), "\n")
+	if strings.Contains(strings.TrimSpace(header), "\r") {
+		return errors.New("its lines end with a carriage return alone: save it as CSV UTF-8")
+	}
+	for _, c := range ";\t|" {
+		if strings.Count(header, string(c)) > strings.Count(header, string(r.Comma)) {
+			r.Comma = c
 		}
 	}
-	return best
+	n := strings.Count(header, string(r.Comma))
+	r.TrimLeadingSpace = n > 0 && r.Comma != '\t' && strings.Count(header, string(r.Comma)+" ") == n
+	r.FieldsPerRecord = -1
+	return nil
 }
 
 // csv visits each record as an object of strings, whose keys are the header's cells in lower case.
@@ -212,7 +267,9 @@ func (s *scanner) csv() error {
 	start, _ := buffered.Peek(buffered.Size()) // a failure recurs below
 	s.input, s.read, s.breaks = io.MultiReader(bytes.NewReader(start), s.input), 0, nil
 	r := csv.NewReader(s)
-	r.Comma, r.FieldsPerRecord = rune(delimiter(start)), -1
+	if err := dialect(r, start); err != nil {
+		return err
+	}
 	var header []string
 	for {
 		s.advance(r.InputOffset())
@@ -223,6 +280,7 @@ func (s *scanner) csv() error {
 		case err != nil:
 			return err
 		case strings.TrimSpace(strings.Join(cells, "")) == "":
+		case header == nil && strings.HasPrefix(cells[0], "sep="): // a hint for spreadsheets
 		case header == nil:
 			for _, name := range cells {
 				header = append(header, strings.ToLower(strings.TrimSpace(name)))

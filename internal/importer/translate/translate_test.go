@@ -46,7 +46,8 @@ func TestParseTime(t *testing.T) {
 		"": 0, "0": 0, "-1": 0, "0001-01-01T00:00:00Z": 0,
 		"1700000000": 1700000000000, "1700000000.1": 1700000000100, "1700000000.123999": 1700000000123, "1700000000123": 1700000000123,
 		"2023-11-15 06:13:20.5+08:00": 1700000000500,
-		"20231114":                    invalid, "1700000000123456": invalid, "1.7e9": invalid, "2023-11-14T22:13:20": invalid, "11/14/2023": invalid,
+		"2023-11-14 23:13:20+01":      1700000000000, "2023-11-14T22:13:20+0000": 1700000000000,
+		"20231114": invalid, "1700000000123456": invalid, "1.7e9": invalid, "2023-11-14T22:13:20": invalid, "11/14/2023": invalid,
 	} {
 		got, err := translate.ParseTime(text)
 		if err != nil {
@@ -109,10 +110,12 @@ func TestEveryTruncationIsReported(t *testing.T) {
 	}
 }
 
-func TestUnreadableText(t *testing.T) {
+func TestUnusualText(t *testing.T) {
 	for want, files := range map[string]fs.FS{
 		"a.json:1: the text is not UTF-8":   file("a.json", bytes.Replace(page(1, "cafe"), []byte("fe"), []byte("f\xe9"), 1)),
 		"a.csv:2: the text is not UTF-8":    file("a.csv", []byte("user_id,nickname\nu,caf\xe9\n")),
+		"carriage return alone":             file("a.csv", []byte("user_id,nickname\ru,n\r")),
+		`"id":"u","name":"n"`:               file("a.csv", []byte("sep=;\nnickname; user_id\nn; u\n")),
 		"a row is longer than 16 MiB":       file("a.json", []byte(`{"a":"`+strings.Repeat("a", translate.MaxRow+1<<17))),
 		"lost 1: halves of surrogate pairs": file("a.json", []byte(`{"user_id":"u","nickname":"\ud83d!"}`)),
 	} {
