@@ -246,7 +246,10 @@ func (s *scanner) list(key string, parent *Object) error {
 // dialect sets the separator to the most frequent one in the first line. A space after it is dropped if the first line
 // has one after each.
 func dialect(r *csv.Reader, start []byte) error {
-	header, _, _ := strings.Cut(strings.TrimSpace(string(start)), "\n")
+	header, rest, _ := strings.Cut(strings.TrimSpace(string(start)), "\n")
+	if strings.HasPrefix(header, "sep=") {
+		header, _, _ = strings.Cut(rest, "\n")
+	}
 	if strings.Contains(strings.TrimSpace(header), "\r") {
 		return errors.New("its lines end with a carriage return alone: save it as CSV UTF-8")
 	}
