@@ -54,6 +54,14 @@ func (r Register) Set(ctx context.Context, d *pb.SetDevice) error {
 	if err := r.removeDuplicates(ctx, d.GetToken()); err != nil {
 		return err
 	}
+	if _, err := classes.New(r.Store, r.Millis).Install(ctx, &classes.Visit{App: r.App, By: data.Asker{Node: true}}, r.columns(d)); err != nil {
+		return err
+	}
+	return r.trim(ctx)
+}
+
+// columns returns the row of a valid device.
+func (r Register) columns(d *pb.SetDevice) object {
 	environment := ""
 	if d.GetSandbox() {
 		environment = development
@@ -68,10 +76,7 @@ func (r Register) Set(ctx context.Context, d *pb.SetDevice) error {
 	} {
 		columns[name], _ = json.Marshal(value) // never fails
 	}
-	if _, err := classes.New(r.Store, r.Millis).Install(ctx, &classes.Visit{App: r.App, By: data.Asker{Node: true}}, columns); err != nil {
-		return err
-	}
-	return r.trim(ctx)
+	return columns
 }
 
 // removeDuplicates deletes the rows that LeanCloud's Android SDKs or a browser saved with the same token. Those rows

@@ -8,11 +8,14 @@ import (
 
 // An import stores a file's content before it imports the file's message, and possibly before it creates the
 // conversation. The app acts for the sender, who owns the file, so that erasing the sender removes it. Until its message
-// claims it, the file is like any unsent upload: other users cannot read it, and it expires after a day.
+// claims it, no user can read or send the file, and it expires after a day like any unsent upload.
 
 // isUploadOf reports whether an actor may complete the file, and attach it to a message.
 func (v *File) isUploadOf(actor wire.UserID) bool {
-	return v.Owner == actor || v.imported && actor == ""
+	if v.imported {
+		return actor == ""
+	}
+	return v.Owner == actor
 }
 
 // awaitsImport reports whether an import has stored the file, and no message has claimed it yet.

@@ -60,7 +60,7 @@ func (c conversationView) file(id string, reader wire.UserID, a *Access, now int
 	}
 	switch outermost := file.outermost(c.v, c.scope); {
 	case outermost == nil:
-	case reader == "", outermost.Seq == 0 && outermost.Owner == reader, outermost.Seq != 0 && c.shows(loadMessage(c.v, c.scope, outermost.Seq), reader, a):
+	case reader == "", outermost.Seq == 0 && outermost.isUploadOf(reader), outermost.Seq != 0 && c.shows(loadMessage(c.v, c.scope, outermost.Seq), reader, a):
 		return file
 	}
 	return nil

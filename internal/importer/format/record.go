@@ -51,6 +51,7 @@ var Types = []Type{
 	{"receipt", newRecord[Receipt]},
 	{"read", newRecord[Read]},
 	{"chat", newRecord[Chat]},
+	{"scheduled", newRecord[Scheduled]},
 	{"invite_link", newRecord[InviteLink]},
 	{"invitation", newRecord[Invitation]},
 	{"join_request", newRecord[JoinRequest]},

@@ -62,6 +62,8 @@ func filesOf(r format.Record) (files []format.File, owner wire.UserID, id string
 		return r.Files, r.From, string(r.ID)
 	case *format.MergedMessage:
 		return r.Files, r.By, fmt.Sprint(r.Bundle, " ", r.Position)
+	case *format.Scheduled:
+		return r.Files, r.From, fmt.Sprint(r.From, " ", r.ID)
 	default:
 		return nil, "", ""
 	}
