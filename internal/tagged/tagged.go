@@ -52,6 +52,12 @@ func Append[T any](b []byte, tag Tag, v T, encode func([]byte, T) []byte) []byte
 	return b[:at]
 }
 
+// Follows reports whether a tagged field comes next in the input.
+func Follows(in *bin.Reader) bool {
+	next := *in
+	return next.Len() >= len(marker) && string(next.Take(len(marker))) == marker
+}
+
 // Read reads the field with the given tag if that field comes next in the input. Otherwise it returns the zero value.
 // An error is recorded in the reader.
 func Read[T any](in *bin.Reader, tag Tag, decode func(*bin.Reader) T) (v T) {

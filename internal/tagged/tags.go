@@ -35,6 +35,15 @@ const (
 	ChatUpdateProperties       Tag = 47 // state.ChatUpdate.Preview.Properties, between nodes
 )
 
+// Imports of the history format; format level 23.
+const (
+	EntryImported  Tag = 60 // state.Entry.imported
+	HeadImported   Tag = 61 // state.head.imported
+	MessageMarker  Tag = 62 // the marker in the row of an imported message id
+	CursorImported Tag = 63 // state.cursorRow.imported
+	TopicJoinedSeq Tag = 64 // state.topicSettings.joinedSeq
+)
+
 // PeopleEventDetails is peopleevent.Event.Details, for bans and invites. Format level 23.
 const PeopleEventDetails Tag = 50
 

@@ -17,6 +17,7 @@ type Imports struct {
 	Overridden *state.ImportMessages `json:"overridden,omitempty"`
 	Erased     []wire.UserID         `json:"erased,omitempty"` // at most MaxCandidates
 	Retraction wire.ConversationID   `json:"retraction,omitempty"`
+	Records    []byte                `json:"records,omitempty"` // an encoded [state.ImportRecords]
 }
 
 // ImportCursor is a position among a conversation's members or messages.
@@ -32,7 +33,7 @@ type ImportsAnswer struct {
 	SentHere   bool              `json:"sent_here,omitempty"`
 	NextSeq    wire.Seq          `json:"next_seq,omitempty"` // result of the SentHere query
 	Ledger     *state.LedgerPage `json:"ledger,omitempty"`
-	Preview    kernel.Result     `json:"preview,omitzero"` // result of the Users and Block queries
+	Preview    kernel.Result     `json:"preview,omitzero"` // result of the Users, Block and Records queries
 	Overridden []bool            `json:"overridden,omitempty"`
 	Erased     []wire.UserID     `json:"erased,omitempty"`
 
@@ -59,6 +60,8 @@ func (q *Imports) answer(e executor, all *Answer) (err error) {
 		a.Preview, err = imports.PreviewBlock(q.Block)
 	case q.Overridden != nil:
 		a.Overridden, err = imports.Overridden(q.Overridden)
+	case q.Records != nil:
+		a.Preview, err = imports.PreviewRecords(q.Records)
 	case q.Retraction != "":
 		a.Retraction, err = imports.Retraction(q.Retraction)
 	default:

@@ -196,6 +196,24 @@ func taggedField[T any](f *fieldCodec, tag tagged.Tag, v *T) {
 	}
 }
 
+// appendTagged is [taggedField] for a handwritten encoder.
+func appendTagged[T any](b []byte, tag tagged.Tag, v T) []byte {
+	f := fieldCodec{out: b}
+	taggedField(&f, tag, &v)
+	return f.out
+}
+
+// readTagged is [taggedField] for a handwritten decoder. It allocates nothing unless the field is there.
+func readTagged[T any](in *bin.Reader, tag tagged.Tag) (v T) {
+	if !tagged.Follows(in) {
+		return v
+	}
+	rest, read := *in, new(T) // only the copy escapes to the heap
+	taggedField(&fieldCodec{in: &rest}, tag, read)
+	*in = rest
+	return *read
+}
+
 func customField[T any](f *fieldCodec, v *T, write func([]byte, T) []byte, read func(*bin.Reader) T) {
 	if f.in == nil {
 		f.out = write(f.out, *v)

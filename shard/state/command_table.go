@@ -141,6 +141,7 @@ const (
 
 	// Search.
 	kindStoreSearchFilters kernel.Kind = 158
+	kindImportRecords      kernel.Kind = 159
 
 	// Cleanups after banned users.
 	kindStartCleanup   kernel.Kind = 220
@@ -296,6 +297,7 @@ var commandTable = [...]commandSpec{
 	kindUndoImport:          {"UndoImport", 21, byNodes, empty[UndoImport]},
 
 	kindStoreSearchFilters: {"StoreSearchFilters", 20, byNodes, empty[StoreSearchFilters]},
+	kindImportRecords:      {"ImportRecords", 23, byNodes, empty[ImportRecords]},
 
 	// Cleanups after banned users.
 	kindStartCleanup:   {"StartCleanup", 23, byNodes | onFullDisk, empty[StartCleanup]},

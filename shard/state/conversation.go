@@ -3,6 +3,7 @@ package state
 import (
 	"fmt"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -57,6 +58,8 @@ type head struct {
 	journal journal // added in version 5, which is written only if there is a journal
 
 	nested byte // flags about threads and topics; added in version 6, from format level 18
+
+	imported importProgress // a tagged field, from format level 23
 }
 
 // skip adds a gap of the given length at the end of the log.
@@ -136,7 +139,9 @@ const (
 // empty journal.
 func appendHead(b []byte, h *head) []byte {
 	version := h.version()
-	b = append(b, version, h.flags)
+	if b = append(b, version, h.flags); h.imported != (importProgress{}) {
+		b = appendTagged(b, tagged.HeadImported, h.imported)
+	}
 	for _, v := range [...]uint64{
 		uint64(h.seq), uint64(h.offset), uint64(h.timestamp), h.count, uint64(h.members),
 		uint64(h.floorOffset), uint64(h.floorSeq), h.floorCount, uint64(h.gone),
@@ -188,7 +193,7 @@ func (h *head) version() byte {
 func decodeHead(b []byte) (head, error) {
 	in := bin.NewReader(b)
 	version := kernel.ReadVersion(in, headVersion)
-	h := head{flags: in.Byte()}
+	h := head{flags: in.Byte(), imported: readTagged[importProgress](in, tagged.HeadImported)}
 	h.seq, h.offset = wire.Seq(in.Uvarint()), wire.Offset(in.Uvarint())
 	h.timestamp, h.count = int64(in.Uvarint()), in.Uvarint()
 	h.members = kernel.ReadUint32(in)

@@ -87,7 +87,7 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 	if expired {
 		c.head.flags |= headExpired
 	}
-	c.head.gone = t.Stamp
+	c.head.gone, c.head.imported.Retracted = t.Stamp, t.importing
 	t.invalidate(c.scope.App, c.id(), 0)
 	offset := c.append(t, &Entry{Kind: EntryDestroyed, Expired: expired, Stamp: c.info.nextChangeTime(t.Stamp)})
 	c.notifyCommunity(t, TopicDeleted)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -247,10 +248,12 @@ type cursorRow struct {
 	ReadAt      int64 // milliseconds
 	Delivered   wire.Seq
 	DeliveredAt int64 // milliseconds
+
+	imported bool // an import has set Read: see [conversation.cursorOf]; a tagged field, from format level 23
 }
 
 func (c cursorRow) encode(dst []byte) []byte {
-	dst = append(dst, userVersion)
+	dst = tagged.Append(append(dst, userVersion), tagged.CursorImported, c.imported, bin.AppendBool)
 	dst = bin.AppendUvarint(dst, uint64(c.Read))
 	dst = bin.AppendVarint(dst, c.ReadAt)
 	dst = bin.AppendUvarint(dst, uint64(c.Delivered))
@@ -260,6 +263,7 @@ func (c cursorRow) encode(dst []byte) []byte {
 func decodeCursorRow(b []byte) (cursorRow, error) {
 	r := kernel.OpenRow(b)
 	c := cursorRow{
+		imported:    readTagged[bool](r, tagged.CursorImported),
 		Read:        wire.Seq(r.Uvarint()),
 		ReadAt:      r.Varint(),
 		Delivered:   wire.Seq(r.Uvarint()),

@@ -117,6 +117,9 @@ const ImportDrift = 8
 func (c *conversation) importRecord(r kernel.Reader) *importRecord {
 	record := &importRecord{}
 	loadRow(r, c.scope.Key(nil, tableImportBase), record)
+	if c.head.imported.Records { // its absence from LeanCloud proves nothing
+		record.Base.Origin.Loose = true
+	}
 	return record
 }
 

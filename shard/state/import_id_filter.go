@@ -52,12 +52,15 @@ func (f *importedIDFilter) mayHave(h uint64) bool {
 
 // indexImported writes the row that maps a message's id to its sequence number. The row is needed for ids that this
 // cluster did not generate.
-func (c *conversation) indexImported(t *txn, m *Message) {
+func (c *conversation) indexImported(t *txn, m *Message) { c.indexImportedWith(t, m, nil) }
+
+// indexImportedWith also stores the marker of the message's record, unless that is nil.
+func (c *conversation) indexImportedWith(t *txn, m *Message, marker *recordMarker) {
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(m.ID))
 	if c.idFilterGeneration == t.importedIDs.generation {
 		t.importedIDs.add(xxhash.Sum64(t.KeyBuf))
 	}
-	t.ValBuf = appendImported(t.ValBuf[:0], m.Seq)
+	t.ValBuf = appendImportedWith(t.ValBuf[:0], m.Seq, marker)
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 

@@ -136,10 +136,15 @@ func (c roster) withoutEdit(stamp int64, change func()) {
 func (c *MergeUsers) add(members roster, users []wire.UserID) {
 	switch c.As {
 	case ImportedMember:
-		if all := int(members.head.members) + len(users); all > members.memberLimit() {
+		if all := int(members.head.members) + len(users); all > members.memberLimit() && !members.head.imported.Records {
 			members.info.Policy.MemberLimit = uint32(all)
 		}
-		members.add(users, members.roleOnReturn)
+		members.add(users, func(u wire.UserID) Role {
+			if members.head.imported.Records && !members.info.Policy.creatorOwns() {
+				return RoleMember
+			}
+			return members.roleOnReturn(u)
+		})
 		c.asImport().backdateMembers(members)
 		offerMembers(members.t, members.conversation)
 	case ImportedQuiet:

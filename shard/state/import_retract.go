@@ -156,6 +156,9 @@ func (c roster) rejoin(users []wire.UserID) {
 	if len(users) == 0 {
 		return
 	}
+	if c.head.imported.Records {
+		defer c.t.beginImport()()
+	}
 	c.withoutEdit(c.t.Stamp, func() {
 		offset := c.append(c.t, &Entry{Kind: EntryMembersAdded, Users: users})
 		for _, u := range users {

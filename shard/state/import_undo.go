@@ -102,6 +102,9 @@ func (c *UndoImport) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None && (c.What != UndoDeletion || !conv.isRetracted(t)) {
 		return kernel.Refuse(r, "")
 	}
+	if conv.head.imported.Records {
+		defer t.beginImport()()
+	}
 	items, outcomes := c.plan(conv)
 	if len(items) > 0 && !c.restore(conv, items) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")

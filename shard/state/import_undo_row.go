@@ -73,6 +73,9 @@ func (t *txn) deleteUndo(key []byte, row *undoRow) {
 // sweepUndo handles the timer that ends the undo period, after which an import's change is final. If the function
 // returns a refusal, the timer is kept.
 func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
+	if table := kernel.KeyTable(w.Row); table == tableRecordMarker || table == tableUserRecordMarker {
+		return sweepRecordUndo(t, w)
+	}
 	var row undoRow
 	s, rest, err := kernel.SplitKey(w.Row)
 	switch {

@@ -83,6 +83,7 @@ func (c roster) saveMessageUndo(importID int64, old *Message, next *ImportedMess
 func (c *conversation) dropMessageUndo(t *txn, m *Message) {
 	if m.Brought != 0 {
 		deleteAll(t, undoKey(c.scope, UndoMessage, uint64(m.Seq)))
+		c.dropRecordUndo(t, m.Seq)
 	}
 }
 

@@ -39,6 +39,7 @@ type txn struct {
 	members       rowCache[member]
 	importedIDs   importedIDFilter
 	rewrites      []rewrite          // message changes of the current command that have no log entry yet
+	importing     bool               // the current command is an import: see [txn.beginImport]
 	onInvalidate  func(Invalidation) // may be nil
 
 	noPeopleEvents map[wire.AppID]bool // apps known to have enabled no webhook events about users (package peopleevent)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -123,6 +124,7 @@ type Entry struct {
 	// official is set on the live entries of an official conversation (see service_privacy.go), because the nodes that
 	// push them to sessions do not know the conversation's preset. It is not stored.
 	official bool
+	imported bool // see [Entry.IsImported]; from format level 23
 }
 
 const entryRowVersion = 1
@@ -156,7 +158,7 @@ func appendEntryRow(b []byte, e *Entry) []byte {
 	} else if len(e.Changed)+len(e.Sent) > 0 {
 		flags |= entryChanged
 	}
-	b = append(b, entryRowVersion, byte(e.Kind), flags)
+	b = tagged.Append(append(b, entryRowVersion, byte(e.Kind), flags), tagged.EntryImported, e.imported, bin.AppendBool)
 	b = bin.AppendUvarint(b, uint64(e.Seq))
 	b = bin.AppendUvarint(b, uint64(e.Stamp))
 	b = bin.AppendString(b, e.Actor)
@@ -186,7 +188,7 @@ func decodeEntryRow(offset wire.Offset, b []byte) (*Entry, error) {
 	if flags >= entryFlagsEnd || (flags&entryUserLog != 0) != (e.Kind >= EntryJoined) || flags&entryUserLog != 0 && flags&entryChanged != 0 {
 		in.Fail(fmt.Errorf("%w: flags %x of an entry of kind %d", bin.ErrRange, flags, e.Kind))
 	}
-	e.Expired = flags&entryExpired != 0
+	e.Expired, e.imported = flags&entryExpired != 0, readTagged[bool](in, tagged.EntryImported)
 	e.Seq = wire.Seq(in.Uvarint())
 	e.Stamp = int64(in.Uvarint())
 	e.Actor = kernel.ReadID[wire.UserID](in)
@@ -237,6 +239,7 @@ func (k LogKey) scope() kernel.Scope {
 func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 	if e.Kind != EntryMessage {
 		table := tableEntry
+		e.imported = t.importing && k.Conversation != ""
 		if k.Conversation == "" {
 			table = tableUserEntry
 		}

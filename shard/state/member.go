@@ -54,6 +54,7 @@ type member struct {
 	Member
 	exceptions exceptions // the member's correction to the conversation's unread count: see unread_exception.go
 	source     *Member    // in a topic (a sub-conversation of a community): the community's member from which this member was derived
+	imported   SeqRange   // in a topic: its imported messages when this member was derived
 }
 
 const (

@@ -142,6 +142,11 @@ func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []ker
 // offset. From format level 11, if the policy lets every member approve join requests, add also notifies the new
 // members about pending requests.
 func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offset {
+	return c.addWith(users, func(m *Member) { m.Role = role(m.User) })
+}
+
+// addWith is like add, and calls complete to set each new member's role and whatever else they start with.
+func (c roster) addWith(users []wire.UserID, complete func(*Member)) wire.Offset {
 	if len(users) == 0 {
 		return 0
 	}
@@ -151,9 +156,15 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	c.joinTopics(offset)
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
-		m.Member = Member{User: u, Role: role(u), Joined: c.t.clampToNow(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
+		joined := Member{User: u, Joined: c.t.clampToNow(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
 		if IsPair(c.id()) { // a direct chat appears in the chat list only with its first message
-			m.More = &MemberMore{Dismissed: true}
+			joined.More = &MemberMore{Dismissed: true}
+		}
+		complete(&joined)
+		m.Member = joined
+		stamp := c.info.Updated
+		if c.noteJoined(m.Joined); c.t.importing {
+			stamp = m.Joined
 		}
 		c.restoreMute(&m.Member)
 		c.t.writeMember(c.scope, m)
@@ -163,7 +174,7 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 		}
 		joinRequests(c).decide(u, true, "")
 		c.endInvitation(u, peopleevent.InvitationAccepted)
-		enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
+		enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: stamp, by: c.t.Header.Actor})
 	}
 	c.indexIfGrown(len(users))
 	if c.t.AtLevel(11) && c.info.Policy.membersApprove() {

@@ -140,18 +140,23 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	case !was && c.head.bans >= c.info.Policy.maxBans():
 		return kernel.BlockListFull
 	}
-	if !was {
+	c.writeBan(user, bannedRow{c.t.Stamp, c.t.Header.Actor, terms.until(c.t.Stamp), terms.Reason})
+	return kernel.None
+}
+
+// writeBan adds or replaces a ban, and ends the user's request to join and their invitation.
+func (c roster) writeBan(user wire.UserID, row bannedRow) {
+	if _, was := c.banOf(c.t, user); !was {
 		c.head.bans++
 	}
 	c.touch(c.t)
-	key, row := c.scope.Name(nil, tableBanned, string(user)), bannedRow{c.t.Stamp, c.t.Header.Actor, terms.until(c.t.Stamp), terms.Reason}
+	key := c.scope.Name(nil, tableBanned, string(user))
 	c.t.Put(key, row.encode(nil))
 	if row.Until != 0 {
 		c.t.SetTimer(row.Until, timerBanned, key)
 	}
-	joinRequests(c).decide(user, false, terms.Reason)
+	joinRequests(c).decide(user, false, row.Reason)
 	c.endInvitation(user, peopleevent.InvitationRevoked)
-	return kernel.None
 }
 
 // sweepBanned handles a ban's timer: it removes the ban if it has expired.

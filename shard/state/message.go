@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -245,8 +246,30 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 }
 
 // appendImported appends the row that maps an externally assigned id to its message: | version (1 byte) | sequence |.
-func appendImported(b []byte, seq wire.Seq) []byte {
-	return bin.AppendUvarint(append(b, 1), uint64(seq))
+func appendImported(b []byte, seq wire.Seq) []byte { return appendImportedWith(b, seq, nil) }
+
+// appendImportedWith adds the marker of the message's record as a tagged field, unless it is nil.
+func appendImportedWith(b []byte, seq wire.Seq, marker *recordMarker) []byte {
+	if b = append(b, 1); marker != nil {
+		b = appendTagged(b, tagged.MessageMarker, *marker)
+	}
+	return bin.AppendUvarint(b, uint64(seq))
+}
+
+// loadImportedRow reads what appendImportedWith wrote. The sequence is 0 if there is no row.
+func loadImportedRow(r kernel.Reader, s kernel.Scope, id wire.MessageID) (seq wire.Seq, marker recordMarker) {
+	b := r.Get(s.Name(nil, tableImported, string(id)))
+	if b == nil {
+		return 0, marker
+	}
+	in := bin.NewReader(b)
+	kernel.CheckVersion(in, 1)
+	marker, seq = readTagged[recordMarker](in, tagged.MessageMarker), wire.Seq(in.Uvarint())
+	if err := in.Close(); err != nil {
+		r.Fail(fmt.Errorf("decode the row of an imported message id: %w", err))
+		return 0, marker
+	}
+	return seq, marker
 }
 
 // loadMessage reads the message at a sequence; nil when there is none.
@@ -289,18 +312,10 @@ func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 			return m
 		}
 	}
-	b := r.Get(s.Name(nil, tableImported, string(id)))
-	if b == nil {
-		return nil
+	if seq, _ := loadImportedRow(r, s, id); seq != 0 {
+		return loadMessage(r, s, seq)
 	}
-	in := bin.NewReader(b)
-	kernel.CheckVersion(in, 1)
-	seq := wire.Seq(in.Uvarint())
-	if err := in.Close(); err != nil {
-		r.Fail(fmt.Errorf("decode the row of an imported message id: %w", err))
-		return nil
-	}
-	return loadMessage(r, s, seq)
+	return nil
 }
 
 // findVisibleMessage returns a message that the command's actor can see, or a refusal. An empty actor is the app. From

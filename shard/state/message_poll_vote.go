@@ -64,12 +64,7 @@ func (c *Vote) apply(t *txn, h *kernel.Header) kernel.Result {
 	if loadRow(t, key, &old); old == c.Choices {
 		return kernel.Result{Existed: true}
 	}
-	if c.Choices == 0 {
-		t.Delete(key)
-	} else {
-		t.Put(key, encodeRow(&c.Choices))
-	}
-	m.changePoll().replaceVote(old, c.Choices)
+	countVote(t, key, m, old, c.Choices)
 	conv.writeMessage(t, m)
 	named := &Entry{Kind: EntryVoted, Target: m.Seq, Message: m, Changed: encodeRow(&c.Choices)}
 	if m.More.Poll.Anonymous {
@@ -77,13 +72,28 @@ func (c *Vote) apply(t *txn, h *kernel.Header) kernel.Result {
 		named.Kind, named.Users = EntryOwnVote, []wire.UserID{h.Actor}
 		return conv.appendMetadataEntry(t, named)
 	}
-	for _, option := range (old &^ c.Choices).Options() {
-		t.Delete(voterKey(conv.scope, m.Seq, option, h.Actor))
-	}
-	for _, option := range (c.Choices &^ old).Options() {
-		t.Put(voterKey(conv.scope, m.Seq, option, h.Actor), marker())
-	}
+	conv.indexVoter(t, m.Seq, h.Actor, old, c.Choices)
 	return conv.appendMetadataEntry(t, named)
+}
+
+// countVote writes the row of a vote, and changes the counts in m.
+func countVote(t *txn, key []byte, m *Message, old, current Choices) {
+	if current == 0 {
+		t.Delete(key)
+	} else {
+		t.Put(key, encodeRow(&current))
+	}
+	m.changePoll().replaceVote(old, current)
+}
+
+// indexVoter lists a user under the options that they have chosen in a poll that is not anonymous.
+func (c *conversation) indexVoter(t *txn, poll wire.Seq, user wire.UserID, old, current Choices) {
+	for _, option := range (old &^ current).Options() {
+		t.Delete(voterKey(c.scope, poll, option, user))
+	}
+	for _, option := range (current &^ old).Options() {
+		t.Put(voterKey(c.scope, poll, option, user), marker())
+	}
 }
 
 func (c *Vote) check(t *txn, m *Message) kernel.Result {

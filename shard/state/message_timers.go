@@ -41,6 +41,10 @@ func (c *conversation) startTimers(t *txn, m *Message) {
 		more := m.changeMore()
 		more.Traits, more.Lifetime = more.Traits|TraitDisappearing, limit
 	}
+	c.setMessageTimers(t, m)
+}
+
+func (c *conversation) setMessageTimers(t *txn, m *Message) {
 	key := c.scope.Number(nil, tableMessage, uint64(m.Seq))
 	if m.Is(TraitDisappearing) {
 		t.SetTimer(m.Disappears(), timerDisappear, key)

@@ -28,7 +28,7 @@ func (c *conversation) recipient(r kernel.Reader, user wire.UserID) *recipient {
 
 // cursor returns the member's cursor in the conversation itself, as opposed to a cursor in one of its threads.
 func (rcpt *recipient) cursor() ThreadCursor {
-	row := loadCursor(rcpt.r, rcpt.c.scope, rcpt.member.User)
+	row := rcpt.c.cursorOf(rcpt.r, rcpt.member.User)
 	return ThreadCursor{Following: true, Read: row.Read, ReadAt: row.ReadAt}
 }
 

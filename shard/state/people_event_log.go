@@ -63,8 +63,9 @@ type peopleEventRow struct {
 func (r *peopleEventRow) fields(f *fieldCodec) { f.values(&r.Index, &r.Stamp, &r.Event) }
 
 // recordPeopleEvent appends an event to the log of the scope's slot, if the app has enabled events of that type.
+// An import records none.
 func (t *txn) recordPeopleEvent(s kernel.Scope, e *peopleevent.Event) {
-	if t.noPeopleEvents[s.App] {
+	if t.importing || t.noPeopleEvents[s.App] {
 		return
 	}
 	types := outlet.PeopleTypes(t.Txn, s.App)

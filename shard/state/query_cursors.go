@@ -44,7 +44,7 @@ func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, 
 		return nil, "", closeRefused(v, refused)
 	}
 	if q.Reader != "" && !c.sharesCursors() {
-		row := loadCursor(v, sc, q.Reader)
+		row := c.cursorOf(v, q.Reader)
 		return []Cursor{row.cursor(q.Reader)}, "", v.Close()
 	}
 	page, next = scanCursors(v, sc, &q)

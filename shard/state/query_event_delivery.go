@@ -67,5 +67,5 @@ func (s *Listings) Ended(app wire.AppID, id wire.ConversationID) (*Entry, error)
 		return nil, v.Close()
 	}
 	h := &c.head
-	return &Entry{Offset: h.offset, Seq: h.seq, Kind: EntryDestroyed, Stamp: h.gone, Expired: h.flags&headExpired != 0}, v.Close()
+	return &Entry{Offset: h.offset, Seq: h.seq, Kind: EntryDestroyed, Stamp: h.gone, Expired: h.flags&headExpired != 0, imported: h.imported.Retracted}, v.Close()
 }

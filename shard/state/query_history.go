@@ -96,13 +96,22 @@ func (c conversationView) historyBounds(q *HistoryQuery, lowest wire.Seq) (first
 
 // seqAtTime returns the sequence number of the first message at or after a time. If there is none, it returns the next
 // unused number. It can use binary search, because timestamps never decrease within a conversation.
-func (c conversationView) seqAtTime(millis int64) wire.Seq {
+func (c conversationView) seqAtTime(millis int64) wire.Seq { return c.lastBefore(c.v, millis) + 1 }
+
+// lastBefore returns the sequence number of the last message before a time, or the floor if there is none.
+func (c *conversation) lastBefore(r kernel.Reader, millis int64) wire.Seq {
 	floor := c.head.floorSeq
+	if millis > c.head.timestamp {
+		return c.head.seq
+	}
+	if first := loadMessage(r, c.scope, floor+1); first == nil || first.Timestamp >= millis {
+		return floor
+	}
 	n := sort.Search(int(c.head.seq-floor), func(i int) bool {
-		m := loadMessage(c.v, c.scope, floor+1+wire.Seq(i))
+		m := loadMessage(r, c.scope, floor+1+wire.Seq(i))
 		return m == nil || m.Timestamp >= millis
 	})
-	return floor + 1 + wire.Seq(n)
+	return floor + wire.Seq(n)
 }
 
 // readHistory adds messages in [first, last] to the page. If root is not 0, it is the sequence number of a thread's

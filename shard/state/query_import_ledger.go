@@ -20,7 +20,18 @@ type LedgerQuery struct {
 	// Blocks is set, the page lists only the blocks among those items. Otherwise it lists all of those items except the
 	// blocks.
 	Undo int64 `json:",omitempty"`
+	// Records, together with Undo, lists the items of the kind [UndoRecord] instead.
+	Records LedgerRoots `json:",omitempty"`
 }
+
+// LedgerRoots says whose records a ledger lists.
+type LedgerRoots byte
+
+// The roots of records.
+const (
+	LedgerOfConversations LedgerRoots = iota + 1
+	LedgerOfUsers
+)
 
 // LedgerCursor is a position in a ledger. It stays valid when shards split or merge.
 type LedgerCursor struct {
@@ -54,6 +65,10 @@ func (s Imports) Ledger(q *LedgerQuery) (*LedgerPage, error) {
 	return page, s.view(func(v *kernel.View) {
 		w := &ledgerWalk{v: v, app: s.app, query: q}
 		switch {
+		case q.Undo != 0 && q.Records == LedgerOfConversations:
+			page.Next = w.walk(tableRecordMarker, slots.Last, w.visitRecordUndo)
+		case q.Undo != 0 && q.Records == LedgerOfUsers:
+			page.Next = w.walk(tableUserRecordMarker, slots.Last, w.visitRecordUndo)
 		case q.Undo != 0 && q.Blocks:
 			page.Next = w.walk(tableImportedBlock, slots.Last, w.visitLiftedBlock)
 		case q.Undo != 0:

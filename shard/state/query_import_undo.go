@@ -12,6 +12,8 @@ type UndoEntry struct {
 	Key          []byte      `json:",omitempty"` // for [UndoImport]
 	Outcome      UndoOutcome // what undoing this item now would do, assuming that the conversation is not deleted
 
+	Type    string         `json:",omitempty"` // of an [UndoRecord]: its type in the history format
+	Owner   wire.UserID    `json:",omitempty"` // of an [UndoRecord]: its root, if that is a user
 	User    wire.UserID    `json:",omitempty"`
 	Message wire.MessageID `json:",omitempty"`
 	Columns []ColumnUndo   `json:",omitempty"` // the conversation's name and properties that the import has overwritten

@@ -45,7 +45,7 @@ func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.Us
 	}
 	var read wire.Seq
 	if user != "" && (a.Policy.Members || c.isBroadcasts()) {
-		read = loadCursor(v, c.scope, user).Read
+		read = c.cursorOf(v, user).Read
 	}
 	return a, read, v.Close()
 }
@@ -97,9 +97,20 @@ func (c conversationView) access(user wire.UserID) (Access, kernel.Refusal) {
 	more := m.more()
 	a.Role, a.First, a.AfterSeq, a.hides = m.Role, max(1, more.ClearedOffset), m.visibleAfter(&a.Policy), more.Hidden > 0
 	if !a.Policy.Past {
-		a.First = max(a.First, m.JoinedOffset)
+		a.First = max(a.First, m.JoinedOffset, c.offsetAfterImported(m.JoinedSeq))
 	}
 	return a, kernel.None
+}
+
+// offsetAfterImported returns the offset after an imported message, or 0. An import can put messages that were sent
+// before a member joined behind the entry that added them.
+func (c conversationView) offsetAfterImported(seq wire.Seq) wire.Offset {
+	if seq > c.head.floorSeq && seq <= c.head.imported.Last {
+		if m := loadMessage(c.v, c.scope, seq); m != nil {
+			return m.Offset + 1
+		}
+	}
+	return 0
 }
 
 // UserAccess is one user's access, or the reason why they have none.

@@ -199,6 +199,14 @@ var rowTable = [256]rowKind{
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{trimByOwnCode, "a former text goes with its message, and a timer deletes every row after undoMillis"},
 	},
+	tableRecordMarker: {
+		name: "RecordMarker", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: recordRowBelongsToUser},
+		export:       exported(sectionConversations, exportRecordUndo),
+		history:      notHistory("it describes an import into this cluster"),
+		conversation: rule{action: deleteIfPresent},
+		retention:    rule{action: trimBySequence},
+	},
 	tableAside: {
 		name: "Aside", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: asideBelongsToUser, afterRemove: decrementCount},
@@ -468,6 +476,14 @@ var rowTable = [256]rowKind{
 		export:       exported(sectionLists, exportImportedBlock),
 		history:      notHistory("it describes an import into this cluster"),
 		conversation: kept("so is the block"),
+		retention:    kept("it is not about a message"),
+	},
+	tableUserRecordMarker: {
+		name: "UserRecordMarker", owner: ownerUser, restore: restoreFirst,
+		user:         userRule{owns: recordRowBelongsToUser},
+		export:       exported(sectionLists, exportRecordUndo),
+		history:      notHistory("it describes an import into this cluster"),
+		conversation: kept("it holds only an id and hashes, or a former state that a timer deletes"),
 		retention:    kept("it is not about a message"),
 	},
 	tableUserToken: {

@@ -40,6 +40,7 @@ func (c *CreateConversation) mayReopen(t *txn, old *conversation) bool {
 // their last values.
 func (h *head) clearTombstone() {
 	h.flags, h.gone, h.floorCount, h.bans, h.mutes, h.managers = 0, 0, h.count, 0, 0, 0
+	h.imported = importProgress{}
 }
 
 // missesAddressee reports whether the command is an announcement to a user who has left their thread. The refusal makes

@@ -65,14 +65,27 @@ func streamKey(s kernel.Scope, seq wire.Seq) []byte { return s.Number(nil, table
 // Streaming reports whether the message's text still grows.
 func (m *Message) Streaming() bool { return m.Is(TraitStreamed) && m.More.StreamEnd == 0 }
 
-// Preview returns the message with its body truncated to the size limit of an ordinary message. Use it for lists that
+// Preview returns a streamed or imported message truncated to the size limits of an ordinary one. Use it for lists that
 // limit the number of messages but not their total size. The message may be nil.
 func (m *Message) Preview() *Message {
-	if m == nil || !m.Is(TraitStreamed) || len(m.Body) <= wire.MaxBodyBytes {
+	if m == nil || !m.Is(TraitStreamed) && m.Brought == 0 {
+		return m
+	}
+	largeCustom := m.More != nil && len(m.More.Custom) > maxCustomBytes
+	if len(m.Body) <= wire.MaxBodyBytes && !largeCustom {
 		return m
 	}
 	cut := *m
-	cut.Body, cut.Truncated = []byte(truncate.UTF8(string(m.Body), wire.MaxBodyBytes)), true
+	if cut.Truncated = true; largeCustom {
+		cut.changeMore().Custom = nil
+	}
+	if len(m.Body) > wire.MaxBodyBytes {
+		text := string(m.Body)
+		if m.Brought != 0 && wire.MayBeTyped(m.Body) { // a part of its JSON would be unreadable
+			text = wire.ReadableText(ShownType(m.ContentType), m.Body)
+		}
+		cut.Body = []byte(truncate.UTF8(text, wire.MaxBodyBytes))
+	}
 	return &cut
 }
 

@@ -143,11 +143,16 @@ func (m *MessageMore) findThread(t *txn, c *conversation, scheduled bool) kernel
 
 // addReply adds a reply that was just stored to its thread.
 func (c *conversation) addReply(t *txn, reply *Message, scheduled bool) {
+	c.linkReply(t, reply, func(f *followers, rootSender wire.UserID) { f.addReply(reply, rootSender, scheduled) })
+}
+
+// linkReply indexes a reply and updates its root's summary. The function follow updates the thread's followers.
+func (c *conversation) linkReply(t *txn, reply *Message, follow func(f *followers, rootSender wire.UserID)) {
 	seq := reply.More.ThreadSeq
 	root, f := cmp.Or(loadMessage(t, c.scope, seq), &Message{Deleted: true}), c.followers(t, seq)
 	row := replyRow{Counted: len(reply.Targets) == 0}
 	t.Put(replyKey(c.scope, seq, reply.Seq), encodeRow(&row))
-	f.addReply(reply, root.From, scheduled)
+	follow(f, root.From)
 	if f.indexed {
 		if c.markThreaded(t); !row.Counted && t.AtLevel(threadPositionsLevel) {
 			t.Put(c.threadKey(reply.Seq), encodeRow(&threadRow{seq}))

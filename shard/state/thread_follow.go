@@ -137,6 +137,14 @@ func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto 
 	if next == old && (found || follow == SwitchKeep) {
 		return 0, false
 	}
+	if f.replaceCursor(user, next); anchor == nil {
+		return 0, true
+	}
+	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&next)}), true
+}
+
+// replaceCursor stores a user's cursor, and updates the index of unread threads.
+func (f *followers) replaceCursor(user wire.UserID, next ThreadCursor) {
 	wasLarge := f.isLarge()
 	if f.put(user, next); f.indexed {
 		f.indexCursor(user, next)
@@ -147,10 +155,6 @@ func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto 
 			f.indexCursor(other, cursor)
 		}
 	}
-	if anchor == nil {
-		return 0, true
-	}
-	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&next)}), true
 }
 
 // nextCursor returns the cursor after a [MoveThreadCursor], without storing it.

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -21,9 +22,12 @@ type topicSettings struct {
 
 	Quiet  Switch // whether push notifications are off; SwitchKeep: as in the community
 	Muting Muting // if Muting.Until is set, notifications are off whatever Quiet is
+
+	joinedSeq wire.Seq // an import says that the member joined after this message; from format level 23
 }
 
 func (s *topicSettings) fields(f *fieldCodec) {
+	taggedField(f, tagged.TopicJoinedSeq, &s.joinedSeq)
 	f.values(&s.ClearedSeq, &s.ClearedOffset, &s.Hidden)
 	s.Muting.fieldsWith(f, &s.Ignores)
 	f.values(&s.IgnoredSeq)
@@ -59,7 +63,7 @@ func (m *Member) inTopic(r kernel.Reader, topic kernel.Scope) {
 		return false
 	})
 	m.addTopicSettings(r, topic)
-	m.JoinedSeq, m.JoinedOffset = mark.Seq, mark.Offset+1
+	m.JoinedSeq, m.JoinedOffset = max(m.JoinedSeq, mark.Seq, conversationIn(r, topic).importedBefore(r, m.Joined)), mark.Offset+1
 }
 
 // addTopicSettings is like inTopic, but skips the join position, which needs a scan.
@@ -79,7 +83,7 @@ func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	if muted && !m.mutedForEver() && (!m.Muted || mute.Until == 0 || mute.Until > m.MutedUntil) { // the longer mute wins
 		m.Muted, m.MutedUntil = true, mute.Until
 	}
-	m.JoinedSeq, m.JoinedOffset = 0, 0
+	m.JoinedSeq, m.JoinedOffset = own.joinedSeq, 0
 }
 
 // adaptToTopic applies a topic's settings to members that were read from [memberScope]. It does nothing outside of
@@ -92,10 +96,15 @@ func adaptToTopic(r kernel.Reader, s kernel.Scope, members []Member) {
 	}
 }
 
-// refreshFromCommunity derives a topic's cached member again, if the community's member has changed.
+// refreshFromCommunity derives a topic's cached member again, if the community's member or the topic's imported
+// messages have changed.
 func (m *member) refreshFromCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
-	if source := &t.member(memberScope(topic), user).Member; m.source == nil || *m.source != *source {
-		m.Member, m.source = *source, new(*source)
+	var imported SeqRange
+	if c := t.conversation(topic); c != nil && c.head.imported.Last != 0 {
+		imported = SeqRange{c.head.floorSeq + 1, c.head.imported.Last}
+	}
+	if source := &t.member(memberScope(topic), user).Member; m.source == nil || *m.source != *source || m.imported != imported {
+		m.Member, m.source, m.imported = *source, new(*source), imported
 		m.inTopic(t, topic)
 	}
 	return m

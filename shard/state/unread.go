@@ -59,7 +59,7 @@ func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) boo
 
 // readPosition returns the sequence number up to which nothing is unread for a member.
 func readPosition(r kernel.Reader, c *conversation, m *Member) wire.Seq {
-	return max(loadCursor(r, c.scope, m.User).Read, m.recipientState().since)
+	return max(c.cursorOf(r, m.User).Read, m.recipientState().since)
 }
 
 // unreadCount counts a member's unread messages after the read cursor. It ignores messages that the member has hidden.

@@ -47,7 +47,7 @@ type nestedCounter struct {
 }
 
 func (n *nestedCounter) addTopic(r kernel.Reader, topic *conversation, member Member) {
-	if topic.head.nested == 0 && loadCursor(r, topic.scope, member.User).Read >= topic.head.seq {
+	if topic.head.nested == 0 && topic.cursorOf(r, member.User).Read >= topic.head.seq {
 		return
 	}
 	member.inTopic(r, topic.scope)

@@ -15,11 +15,25 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// chatUndoCursor is where the undo of chats continues. Blocks come last, so that they keep no member out.
+// chatUndoCursor is where the undo of chats continues. It has several passes over the shards. Deleted conversations and
+// members come first, because the other items need them. Blocks come last, so that they keep no member out.
 type chatUndoCursor struct {
 	state.LedgerCursor
 
-	Blocks bool
+	Records state.LedgerRoots `json:",omitempty"`
+	Blocks  bool
+}
+
+// nextPass returns the cursor of the pass after this one, or "" after the last.
+func (c *chatUndoCursor) nextPass() string {
+	switch {
+	case c.Blocks:
+		return ""
+	case c.Records < state.LedgerOfUsers:
+		return string(jsonOf(chatUndoCursor{Records: c.Records + 1}))
+	default:
+		return string(jsonOf(chatUndoCursor{Blocks: true}))
+	}
 }
 
 // undoChats undoes a page of what an import did to chats. After an error the page can be sent again.
@@ -28,24 +42,27 @@ func (t *taking) undoChats(ctx context.Context, b *Batch) error {
 	if b.After != "" && json.Unmarshal([]byte(b.After), &at) != nil {
 		return fmt.Errorf("%w: %.100q is not the cursor of a page", ErrBatch, b.After)
 	}
-	q := &state.LedgerQuery{Undo: b.Import, Blocks: at.Blocks, From: at.LedgerCursor}
+	q := &state.LedgerQuery{Undo: b.Import, Blocks: at.Blocks, Records: at.Records, From: at.LedgerCursor}
 	a, err := t.askSlot(ctx, at.Slot, &ask.Request{AppRequest: ask.AppRequest{Imports: &ask.Imports{Ledger: q}}})
 	if err != nil {
 		return fmt.Errorf("list what the import did to chats: %w", err)
 	}
 	page := a.Imports.Ledger
-	if page.Next != nil {
-		t.answer.Next = string(jsonOf(chatUndoCursor{*page.Next, at.Blocks}))
-	} else if !at.Blocks {
-		t.answer.Next = string(jsonOf(chatUndoCursor{Blocks: true}))
+	if t.answer.Next = at.nextPass(); page.Next != nil {
+		t.answer.Next = string(jsonOf(chatUndoCursor{*page.Next, at.Records, at.Blocks}))
 	}
-	conversations := splitEntries(page.Undo, func(a, b *state.UndoEntry) bool { return !at.Blocks && a.Conversation == b.Conversation })
+	if at.Records != 0 { // a node of an earlier release answers with the first pass again
+		page.Undo = slices.DeleteFunc(page.Undo, func(e state.UndoEntry) bool { return e.What != state.UndoRecord })
+	}
+	conversations := splitEntries(page.Undo, func(a, b *state.UndoEntry) bool {
+		return !at.Blocks && a.Conversation == b.Conversation && a.Owner == b.Owner
+	})
 	errs := make([]error, len(conversations))
 	tasks.ForEach(len(conversations), sideBySide, func(i int) { errs[i] = t.undoConversation(ctx, b, conversations[i]) })
 	return cmp.Or(errs...)
 }
 
-// splitEntries returns the runs of neighbours that belong together.
+// splitEntries splits entries into runs of adjacent ones that belong together.
 func splitEntries(entries []state.UndoEntry, together func(a, b *state.UndoEntry) bool) (runs [][]state.UndoEntry) {
 	first := 0
 	for i := range entries {
@@ -81,7 +98,7 @@ func (t *taking) undoEntries(ctx context.Context, b *Batch, entries []state.Undo
 		return t.undoColumns(ctx, b, &entries[0])
 	}
 	if !b.Compare {
-		result, err := t.commit(ctx, undoCommand(b.Import, entries...))
+		result, err := t.commit(ctx, restoreCommand(b.Import, entries))
 		if err != nil {
 			return err
 		}
@@ -93,6 +110,15 @@ func (t *taking) undoEntries(ctx context.Context, b *Batch, entries []state.Undo
 		t.reportUndo(&entries[i])
 	}
 	return nil
+}
+
+// restoreCommand returns the command that restores entries of one kind and one root.
+func restoreCommand(id int64, entries []state.UndoEntry) kernel.Command {
+	c := undoCommand(id, entries...)
+	if c.What == state.UndoRecord {
+		return &state.ImportRecords{Conversation: c.Conversation, User: entries[0].Owner, Import: id, Undo: c.Keys}
+	}
+	return c
 }
 
 func undoCommand(id int64, entries ...state.UndoEntry) *state.UndoImport {
@@ -126,18 +152,25 @@ var whyNotUndone = map[state.UndoOutcome]string{ //nolint:gochecknoglobals // a 
 
 func (t *taking) reportUndo(e *state.UndoEntry) {
 	what := undoNames[e.What] + string(e.User) + string(e.Message)
+	if e.What == state.UndoRecord {
+		what = strings.Join(strings.Fields(fmt.Sprint(e.Type, " ", e.Message, " ", e.User)), " ")
+	}
 	if e.Outcome == state.UndoRestored {
 		t.restoredInChat(e, what)
 	} else if why := whyNotUndone[e.Outcome]; why != "" {
-		t.conflict(0, Conflict{Class: conversationClass, ID: string(e.Conversation), Column: what}, why)
+		t.conflict(0, Conflict{Class: conversationClass, ID: cmp.Or(string(e.Conversation), string(e.Owner)), Column: what}, why)
 	}
 }
 
 func (t *taking) restoredInChat(e *state.UndoEntry, what string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	root := "conversation " + string(e.Conversation)
+	if e.Owner != "" {
+		root = "user " + string(e.Owner)
+	}
 	t.answer.Changed++
-	t.answer.Changes = append(t.answer.Changes, Remark{Taken: true, Text: fmt.Sprintf("conversation %s: %.300s", e.Conversation, what)})
+	t.answer.Changes = append(t.answer.Changes, Remark{Taken: true, Text: fmt.Sprintf("%s: %.300s", root, what)})
 }
 
 // lostColumns returns the values that a plan overwrites or removes.

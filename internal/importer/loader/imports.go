@@ -51,6 +51,7 @@ func (b *Batch) AssignImport(now int64) {
 type listing struct {
 	source      string
 	overwritten atomic.Int64
+	deleted     int // of [Records]
 
 	once   sync.Once
 	done   chan struct{} // closed once err is set
@@ -82,9 +83,9 @@ func (t *taking) countImport(ctx context.Context, b *Batch) {
 	if !t.listing.listed {
 		return
 	}
-	counts := undo.Import{ID: t.importID, Source: t.listing.source, Deleted: int64(len(t.answer.Deleted)), Overwritten: t.listing.overwritten.Load()}
+	counts := undo.Import{ID: t.importID, Source: t.listing.source, Deleted: int64(len(t.answer.Deleted) + t.listing.deleted), Overwritten: t.listing.overwritten.Load()}
 	if !slices.Contains([]string{Objects, Schemas}, b.Part) {
-		counts.Overwritten = cmp.Or(counts.Overwritten, int64(t.answer.Changed))
+		counts.Overwritten = cmp.Or(counts.Overwritten, int64(t.answer.Changed-t.listing.deleted))
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), countTimeout)
 	defer cancel()

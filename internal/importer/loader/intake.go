@@ -216,6 +216,10 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if ctx = data.Importing(ctx); b.Part == Indexes {
 		return t.indexes(ctx, b)
 	}
+	if b.Part == Records && b.Op == "" {
+		t.records(ctx, b)
+		return &t.answer, nil
+	}
 	if b.Op == OpFileURLs {
 		return &t.answer, (&objects{t, host.Objects()}).fileURLs(ctx, b)
 	}

@@ -42,7 +42,7 @@ func (t *dispatcher) laterEntries(k *task) iter.Seq[*state.Entry] {
 				return
 			}
 			for _, e := range p.Entries {
-				if !isImported(e) && !yield(e) {
+				if !e.IsImported() && !yield(e) {
 					return
 				}
 			}

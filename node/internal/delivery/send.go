@@ -64,7 +64,7 @@ func (t *dispatcher) deliverLog(ctx context.Context, k *task) error {
 
 func (t *dispatcher) deliverPage(ctx context.Context, k *task, p *state.LogPage) error {
 	entries := slices.DeleteFunc(p.Entries, func(e *state.Entry) bool {
-		return e.Offset > k.upto || isImported(e)
+		return e.Offset > k.upto || e.IsImported()
 	})
 	if len(entries) > 0 {
 		n, err := t.deliverEntries(ctx, k.id, entries)
@@ -85,9 +85,6 @@ func (t *dispatcher) deliverPage(ctx context.Context, k *task, p *state.LogPage)
 	k.delivered = max(k.delivered, min(p.Upto, k.upto))
 	return nil
 }
-
-// isImported reports whether an entry is an imported message, which no sink gets.
-func isImported(e *state.Entry) bool { return e.Kind == state.EntryMessage && e.Message.Brought != 0 }
 
 // skipUnreadable handles a refused read of the log by skipping the entries that no longer exist. If the conversation
 // was destroyed, it delivers only the entry that destroyed it.
@@ -110,7 +107,7 @@ func (t *dispatcher) skipUnreadable(ctx context.Context, k *task, refused *kerne
 				return err
 			}
 		}
-		if end != nil && k.delivered < end.Offset && end.Offset <= k.upto {
+		if end != nil && !end.IsImported() && k.delivered < end.Offset && end.Offset <= k.upto {
 			if n, err := t.deliverEntries(ctx, k.id, []*state.Entry{end}); n == 0 {
 				k.next = end.Offset
 				return fmt.Errorf("it was destroyed: %w", err)

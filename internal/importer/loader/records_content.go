@@ -1,0 +1,113 @@
+package loader
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// removeErased changes a conversation's record as the erasure of its users would have, or decides that it is left out.
+func (l *recordLine) removeErased(erased userSet) {
+	if len(erased) == 0 || !namesUser(l.record, erased) {
+		return
+	}
+	switch r := l.record.(type) {
+	case *format.Message:
+		if r.Mentions = slices.DeleteFunc(r.Mentions, erased.has); erased[r.From] { // the placeholder keeps its thread together
+			l.record = &format.Message{InConversation: r.InConversation, ID: r.ID, Time: r.Time, Seq: r.Seq, Unread: r.Unread, Deletion: format.Deletion{Deleted: true}}
+			l.erased = true
+			return
+		}
+	case *format.Conversation:
+		l.erased = slices.ContainsFunc(r.Users, erased.has)
+	case *format.Ban:
+		l.erased, r.Reason = erased[r.User], ""
+	default:
+		l.erased = true
+	}
+	if l.erased {
+		l.refuse(DeletedHere)
+		return
+	}
+	format.MapIDs(l.record, format.IDMapper{User: func(id wire.UserID) wire.UserID {
+		if erased[id] {
+			return state.Erased
+		}
+		return id
+	}})
+}
+
+func namesUser(r format.Record, users userSet) (found bool) {
+	format.MapIDs(r, format.IDMapper{User: func(id wire.UserID) wire.UserID {
+		found = found || users[id]
+		return id
+	}})
+	return found
+}
+
+// prepare converts a record to the form that [state.ImportRecords] needs. Its files must be resolved.
+func (l *recordLine) prepare() {
+	if m, ok := l.record.(*format.Message); ok {
+		l.composeBody(m)
+	}
+}
+
+// composeBody moves a message's content into Body, and leaves in Files only the ids that the body names. The inverse is
+// [format.Message.MakeReadable].
+func (l *recordLine) composeBody(m *format.Message) {
+	switch {
+	case m.Deleted:
+		*m = format.Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Seq: m.Seq, Unread: m.Unread, Deletion: m.Deletion}
+		return
+	case m.Content != "":
+		m.Body = []byte(m.Content)
+	case len(m.Body) > 0, m.Poll != nil:
+	case m.HasAttachments() && !m.Recalled:
+		l.composeElements(m)
+	default:
+		// A text that looks like the JSON of elements must stay a text.
+		if m.Body = []byte(m.Text); wire.IsPlain(m.ContentType) && wire.MayBeTyped(m.Body) {
+			l.composeElements(m)
+		}
+	}
+	if m.Custom != "" {
+		m.CustomBytes = []byte(m.Custom)
+	}
+	m.Files = nil
+	for _, id := range protocol.FileIDs(m.ContentType, m.Body) {
+		m.Files = append(m.Files, format.File{ID: id})
+	}
+}
+
+func (l *recordLine) composeElements(m *format.Message) {
+	var elements []*pb.Element
+	missing := false
+	for _, f := range m.Files {
+		missing = missing || f.ID == "" && f.URL == ""
+		elements = append(elements, fileElement(f))
+	}
+	if missing {
+		l.note("the content of a file is missing, so the message only has its name")
+	}
+	if at := m.Location; at != nil {
+		elements = append(elements, &pb.Element{What: &pb.Element_Location{Location: &pb.Location{Latitude: at.Latitude, Longitude: at.Longitude}}})
+	}
+	if m.Text != "" {
+		elements = append(elements, &pb.Element{What: &pb.Element_Text{Text: m.Text}})
+	}
+	for _, e := range m.Elements {
+		elements = append(elements, &pb.Element{What: &pb.Element_Custom{Custom: &pb.Custom{Type: e.Type, Data: e.Data}}})
+	}
+	if !wire.IsPlain(m.ContentType) {
+		m.ContentType = ""
+		l.note("its content type is left out, because it has attachments")
+	}
+	body, err := protocol.EncodeElements("", elements, false)
+	if m.Body = body; err != nil {
+		l.refuse(err.Error())
+	}
+}
