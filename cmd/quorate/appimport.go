@@ -268,15 +268,14 @@ type leftLines struct {
 func (l *leftLines) add(r importer.Remark) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	_ = json.NewEncoder(l.w).Encode(r) // Flush says what went wrong
+	_ = json.NewEncoder(l.w).Encode(r) // Flush repeats an error
 }
 
-// batchTimeout is how long a node has for one batch, and the way there and back: longer
-// than it takes to say what it could not take.
+// batchTimeout bounds one request. It exceeds the node's own timeout, after which the node names the items to resend.
 const batchTimeout = 30 * time.Second
 
-// bringIn returns what hands a batch to the first node that takes it. Each batch begins with
-// another node, since reading it is a good part of the work.
+// bringIn returns a function that sends a batch to the first node that accepts it. Each batch starts at another node,
+// because parsing it is a large part of the work.
 func (p profile) bringIn() func(ctx context.Context, b *loader.Batch) (*loader.Answer, error) {
 	servers := p.Servers
 	var turn atomic.Uint32
@@ -344,7 +343,7 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 		var said struct {
 			Error string `json:"error"`
 		}
-		_ = json.NewDecoder(io.LimitReader(answer.Body, maxResponseBytes)).Decode(&said) // then the status has to do
+		_ = json.NewDecoder(io.LimitReader(answer.Body, maxResponseBytes)).Decode(&said) // otherwise the status is reported
 		switch {
 		case answer.StatusCode < http.StatusMultipleChoices:
 			return nil
@@ -357,6 +356,6 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 }
 
 const (
-	uploadLife = 24 * time.Hour // what a node takes no more after
-	slowest    = 64 << 10       // bytes of a file in a second: after that it is sent again
+	uploadLife = 24 * time.Hour // how long an upload's signature is valid
+	slowest    = 64 << 10       // bytes a second; a slower upload is retried
 )

@@ -17,35 +17,33 @@ import (
 	"github.com/quorate/quorate/node/files"
 )
 
-// Options say what to bring in, and how. The first two are needed.
+// Options configure an import. Paths and Send are required. [History] ignores Upload, and the fields from Reading on.
 type Options struct {
-	// Paths are directories, archives and files that leancloud fetch has written or
-	// LeanCloud's console has exported.
+	// Paths are the directories, archives and files to import.
 	Paths []string
 
-	// Send hands a batch to a node. An error that is [Final] ends the run; after another
-	// one the same batch is sent again.
+	// Send sends a batch to a node. A [Final] error ends the run. After any other error the batch is retried.
 	Send func(ctx context.Context, b *loader.Batch) (*loader.Answer, error)
 
-	// Upload hands the content of a file to a node: id is that of its object. An error that is
-	// Final has this file left. Default: no content is brought in.
+	// Upload sends the content of the file whose object has that id. A [Final] error rejects only this file.
+	// Default: no content is imported.
 	Upload func(ctx context.Context, id string, size int64, content io.Reader) error
 
-	// Mode says whether to take what is there, or only to look. Default: Take.
+	// Mode says whether to import, or only to compare. Default: Take.
 	Mode Mode
-	// Memory is a directory that remembers what was taken into which cluster, so that the
-	// next run does not send it again. Default: everything is sent.
+	// Memory is a directory that records what was imported into which cluster, so that the next run does not send
+	// it again. Default: everything is sent.
 	Memory string
-	// Again sends what is remembered, too.
+	// Again also sends what Memory has recorded.
 	Again bool
-	// Parallel is how many batches are under way at once. Default 4, at most 64.
+	// Parallel is the number of concurrent batches. Default 4, at most 64.
 	Parallel int
-	// Patience is how long one batch is sent again before the run is given up. Default 15m.
+	// Patience is how long a batch is retried before the run fails. Default 15m.
 	Patience time.Duration
-	// Say takes sentences for people. Default: nobody hears them.
+	// Say receives progress and warnings. Default: they are discarded.
 	Say func(format string, args ...any)
-	// Left is told of each line that was not taken, or not whole. It may be called from
-	// several goroutines. Default: nobody is told; the report has some of them.
+	// Left receives each line that was rejected, or imported only in part. The report has only the first ones.
+	// It may be called concurrently.
 	Left func(Remark)
 	// Reading supplies what files do not say about themselves, such as their class.
 	Reading source.Options
@@ -63,20 +61,20 @@ type Options struct {
 	Restore bool
 }
 
-// Mode is what to do with the directory.
+// Mode says what a run does with its sources.
 type Mode string
 
-// The modes. In the last two nothing is changed.
+// The modes. Take imports. The others change nothing.
 const (
 	Take   Mode = ""
-	DryRun Mode = "dry run" // say what would be taken
-	Verify Mode = "verify"  // compare it with what is in the cluster
+	DryRun Mode = "dry run" // report what would be imported
+	Verify Mode = "verify"  // compare the sources with the cluster
 )
 
-// ErrFinal is in the chain of an error that would come again.
+// ErrFinal matches an error that a retry would not cure.
 var ErrFinal = errors.New("bring: it would fail again")
 
-// Final returns an error that says the same and is ErrFinal.
+// Final marks an error as [ErrFinal], and keeps its text.
 func Final(err error) error { return finalError{err} }
 
 type finalError struct{ error }
@@ -101,8 +99,7 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// stages are what can be taken, in the order in which it must be: by the names of the parts
-// in a source, and for the nodes.
+// stages lists LeanCloud's parts in the order of their import, each with its name in a source and in a batch.
 var stages = []struct{ part, name string }{ //nolint:gochecknoglobals // a table
 	{anyClass + classes.PermissionClass, loader.Objects}, // a cluster's rules, before what they protect
 	{"classes/_Conversation", loader.Conversations},
@@ -113,7 +110,7 @@ var stages = []struct{ part, name string }{ //nolint:gochecknoglobals // a table
 	{"lists/blocked", loader.Blocked},
 	{"lists/blocking", loader.Blocking},
 	{"messages", loader.Messages},
-	{threadsPart, loader.Threads}, // after what the services have said to all
+	{threadsPart, loader.Threads}, // after the official accounts' broadcasts
 	{"classes/_SysMessage", loader.Threads},
 	{"lists/unread", loader.Unread},          // after the messages
 	{anyClass + files.Class, loader.Objects}, // before the objects that refer to files
@@ -125,7 +122,7 @@ var stages = []struct{ part, name string }{ //nolint:gochecknoglobals // a table
 // anyClass stands for all classes that have no stage of their own.
 const anyClass = "classes/"
 
-// stageOf tells to which stage a part belongs; "": it is not taken.
+// stageOf returns the stage of a part, or "" if the part is not imported.
 func stageOf(part string) string {
 	for _, s := range stages {
 		if s.part == part {
@@ -138,10 +135,10 @@ func stageOf(part string) string {
 	return ""
 }
 
-// threadsPart has what single users and services have said to each other.
+// threadsPart has the private chats between users and official accounts.
 const threadsPart = "lists/threads"
 
-// run brings in what is behind some paths.
+// run is one import of LeanCloud's data.
 type run struct {
 	*Options
 
@@ -177,18 +174,18 @@ func newRun(o *Options) *run {
 	return &run{Options: o, report: &Report{Mode: o.Mode, Paths: o.Paths, Parts: map[string]*Part{}}, listed: newNames(), deleted: newNames(), reported: newNames()}
 }
 
-// opened is a source, and the stages for which it has something.
+// opened is a source, with the stages for which it has files.
 type opened struct {
 	*source.Source
 
 	prefix string // of its files in the report
 	stages map[string]bool
-	whole  time.Time // it has all conversations that were there then; zero: who knows
+	whole  time.Time // it has all conversations that existed at that time; zero if unknown
 }
 
-// In brings in what the paths have, part by part across all of them: deletions, schemas, and then
+// In imports LeanCloud's data, part by part across all paths: deletions, schemas, and then
 // rows. So no object is ever there without the permissions of its class, and no deleted one gets
-// wider permissions. The order of the paths does not matter. The report is there after an error, too.
+// wider permissions. The order of the paths does not matter. The report is also returned with most errors.
 func In(ctx context.Context, o Options) (*Report, error) {
 	o = o.withDefaults()
 	r := newRun(&o)
@@ -255,7 +252,7 @@ func (r *run) eachFile(wanted func(ledgerID) bool, visit func(s *opened, f *sour
 				continue
 			}
 			err := s.Each(selected, func(f *source.File) error { return visit(s, f, stage.name) })
-			if err != nil && !errors.Is(err, source.ErrTorn) { // that was said
+			if err != nil && !errors.Is(err, source.ErrTorn) { // the report has it
 				return err
 			}
 		}
@@ -291,7 +288,7 @@ func (r *run) reconcile(ctx context.Context, schemas []*source.Schema) error {
 	return r.decideWidening(ctx)
 }
 
-// remember finds out where everything goes, and what was taken there before.
+// remember identifies the destination, and opens the memory of earlier imports into it.
 func (r *run) remember(ctx context.Context) error {
 	node, err := r.call(ctx, &loader.Batch{Part: loader.Conversations, Compare: true})
 	if err != nil {
@@ -329,11 +326,11 @@ func (r *run) newSender(s *opened, f *source.File, name string) *sender {
 	}
 }
 
-// file brings in the lines of one file.
+// file imports the lines of one file.
 func (r *run) file(ctx context.Context, s *opened, f *source.File, name string) error {
 	part := r.report.Parts[s.name(f.Name)]
 	if part == nil {
-		return nil // it has come since
+		return nil // the file has appeared since the listing
 	}
 	one := r.newSender(s, f, name)
 	one.part = part

@@ -11,12 +11,12 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// item is a line on its way.
+// item is a line to send.
 type item struct {
 	text   json.RawMessage
 	number int64
-	key    string // whose order with others counts: its conversation
-	client string // of a thread, once it was checked: whose it is
+	key    string // lines with the same key stay in order: usually their conversation
+	client string // the user of a private chat
 	of     *chunk
 
 	// Only records of the history format have these.
@@ -24,32 +24,32 @@ type item struct {
 	part        *Part // that counts it
 	attachments fs.FS // nil if it has none
 
-	revised bool // nodes take more of it than they once did
+	revised bool // nodes import more of it than earlier releases did
 
 	superseded bool // a later complete fetch may lack it
 	unlisted   bool // the cluster has no entry for it, whatever the cache says
 }
 
-// chunk is lines that are kept in memory as one.
+// chunk is a run of lines that the memory records as a unit.
 type chunk struct {
 	mark  mark
 	items []item
 	bytes int
 	hash  hash.Hash
 
-	revised bool        // one of its lines is
-	known   bool        // an earlier run has taken all its lines, and they are sent to repair or remark
-	left    atomic.Bool // a line was not taken
+	revised bool        // one of its lines is revised
+	known   bool        // an earlier run has imported its lines; they are sent for a repair or a remark
+	left    atomic.Bool // a line was rejected
 
 	salt string // what else decides whether its lines need to be sent
 
 	waits  atomic.Int64 // lines without an answer
 	gone   atomic.Int64
-	remark atomic.Bool // something is to be said of it each time
+	remark atomic.Bool // it has a remark, so every run sends it
 }
 
-// The ends of chunks hang on the lines, so that one more line changes one chunk. On
-// average it has 256 lines.
+// The content of a line decides whether it ends a chunk, so an inserted line changes only one chunk. A chunk has 256
+// lines on average.
 const (
 	chunkEnd   = 256
 	chunkLines = 2048
@@ -79,7 +79,7 @@ func (c *chunk) write(text []byte) {
 	c.hash.Write(text)
 }
 
-// add takes a line, and tells whether it was the last one.
+// add appends a line, and reports whether it ends the chunk.
 func (c *chunk) add(i item) (full bool) {
 	i.of, c.revised = c, c.revised || i.revised
 	c.items, c.bytes = append(c.items, i), c.bytes+len(i.text)
@@ -87,7 +87,7 @@ func (c *chunk) add(i item) (full bool) {
 	return xxhash.Sum64(i.text)%chunkEnd == 0 || len(c.items) == chunkLines || c.bytes >= chunkBytes
 }
 
-// close ends a chunk, whose lines are on their way then.
+// close computes the mark, and hands over the lines for sending.
 func (c *chunk) close() []item {
 	c.mark = mark(c.hash.Sum(nil))
 	c.waits.Store(int64(len(c.items)))

@@ -19,10 +19,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/reader"
 )
 
-const (
-	onlyLink  = "a file stays a link to its old address: add --download to copy it"
-	noContent = "a file has neither a path nor a URL"
-)
+const onlyLink = "a file stays a link to its old address: add --download to copy it"
 
 // sendAttachments stores the files of a batch. A file that cannot be stored is reported, and stops nothing.
 func (s *recordSender) sendAttachments(ctx context.Context, b *batch) error {
@@ -62,7 +59,7 @@ func (s *recordSender) sendAttachment(ctx context.Context, i *item, u *loader.Fi
 		outcome = loader.OutcomeThere
 	case refused != "":
 	case u.File.Path == "" && u.File.URL == "":
-		refused = noContent
+		return nil // the node remarks on its message
 	case u.File.Path == "" && s.history.Download == nil:
 		s.tally.Lost(at, onlyLink, 1)
 		i.of.remark.Store(true)

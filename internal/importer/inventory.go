@@ -95,7 +95,7 @@ func (r *run) listEntry(s *opened, e *source.Entry) {
 	}
 }
 
-// fetched adds what a fetched directory says of itself.
+// fetched adds the manifest of a fetched directory to the report.
 func (r *run) fetched(s *opened) {
 	if s.Manifest == nil {
 		return
@@ -122,8 +122,8 @@ func (r *run) fetched(s *opened) {
 	}
 }
 
-// name is that of a file in the report.
+// name returns a file's name in the report.
 func (s *opened) name(file string) string { return path.Join(s.prefix, file) }
 
-// uploadsName stands for all that users have uploaded.
+// uploadsName is the name of the part that counts all uploaded files.
 func (s *opened) uploadsName() string { return s.name("files") + "/" }

@@ -16,9 +16,8 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// memory knows which lines a cluster has taken before, so that a later run does not send them
-// again. It is a file of marks behind each other: one that is torn, old or wrong matches
-// nothing, and costs time alone.
+// memory records which chunks a cluster has imported, so that a later run does not send them again. Its file is a
+// sequence of marks. A torn, outdated or wrong mark matches nothing, and only costs time.
 type memory struct {
 	path     string
 	revision int // of the nodes' import rules
@@ -36,8 +35,7 @@ const (
 	recordSize = len(memoryHead)    // a mark, and how many lines are gone
 )
 
-// openMemory reads what was taken into a place, or begins anew. Without a directory nothing is
-// kept.
+// openMemory reads the marks of a destination, or with anew discards them. Without a directory nothing is saved.
 func openMemory(dir, place string, anew bool) (*memory, error) {
 	m := &memory{seen: map[mark]uint16{}}
 	if dir == "" || place == "" {
@@ -70,7 +68,7 @@ func openMemory(dir, place string, anew bool) (*memory, error) {
 	return m, err
 }
 
-// has tells whether lines were taken, and how many of them are gone.
+// has reports whether lines were imported, and how many of them are gone.
 func (m *memory) has(of mark) (gone int, ok bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -79,8 +77,8 @@ func (m *memory) has(of mark) (gone int, ok bool) {
 }
 
 // doneMark is the mark which says that a chunk need not be sent again. For lines of which nodes
-// now take more than they once did, it depends on the nodes' revision. The chunk's own mark
-// then says only that its lines were taken once, perhaps by an earlier release.
+// now import more than they once did, it depends on the nodes' revision. The chunk's own mark
+// then says only that its lines were imported once, perhaps by an earlier release.
 func (m *memory) doneMark(c *chunk) mark {
 	if !c.revised || m.revision == 0 {
 		return c.mark
@@ -89,7 +87,7 @@ func (m *memory) doneMark(c *chunk) mark {
 	return mark(sum[:])
 }
 
-// done tells whether a chunk need not be sent, and how many of its lines are gone. It also
+// done reports whether a chunk need not be sent, and how many of its lines are gone. It also
 // notes in the chunk whether it is known.
 func (m *memory) done(c *chunk) (gone int, ok bool) {
 	_, c.known = m.has(c.mark)
@@ -114,7 +112,7 @@ func (m *memory) taken(c *chunk, revision int) {
 	}
 }
 
-// add keeps that lines were taken.
+// add records that lines were imported.
 func (m *memory) add(of mark, gone uint16) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -123,7 +121,7 @@ func (m *memory) add(of mark, gone uint16) {
 		return
 	}
 	if _, err := m.file.Write(binary.BigEndian.AppendUint16(of[:], gone)); err != nil {
-		_ = m.file.Close() // what is not kept is sent again
+		_ = m.file.Close() // what is not recorded is sent again
 		m.file = nil
 	}
 }
@@ -154,7 +152,7 @@ func (m *memory) useFor(input string) error {
 	return nil
 }
 
-// forget has everything sent again the next time.
+// forget deletes the file, so that the next run sends everything.
 func (m *memory) forget() error {
 	if m.path == "" {
 		return nil
@@ -169,6 +167,6 @@ func (m *memory) close() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.file != nil {
-		_ = m.file.Close() // what is not kept is sent again
+		_ = m.file.Close() // what is not recorded is sent again
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 )
 
-// Report says what came of all that is behind some paths.
+// Report is the result of an import.
 type Report struct {
 	Mode  Mode             `json:"mode,omitempty"`
 	Paths []string         `json:"paths"`
@@ -91,30 +91,30 @@ type Index struct {
 	Unenforced bool `json:"unenforced,omitempty"`
 }
 
-// Part says what came of one file or, of files/, of all that are there.
+// Part is the result of one file, of all uploads under files/, or of one type of record.
 type Part struct {
 	State State  `json:"state"`
 	Class string `json:"class,omitempty"` // into which its objects go
 	Files int    `json:"files"`
 	Bytes int64  `json:"bytes"`
-	Lines int64  `json:"lines"` // that were read or, of what is not taken, that are there
+	Lines int64  `json:"lines"` // that were read; of a part that is not imported, that the file has
 
-	// What came of them or, where nothing is changed, what would.
+	// The outcomes of the lines. In a comparison, they are what an import would do.
 	Added   int64 `json:"added"`
-	There   int64 `json:"there"`   // they were there, as they are here
-	Changed int64 `json:"changed"` // they were there, as something else
+	There   int64 `json:"there"`   // they existed, and were equal
+	Changed int64 `json:"changed"` // they existed, and differed
 	Gone    int64 `json:"gone"`    // they were deleted, or are about something that was
-	Left    int64 `json:"left"`    // they were not taken
+	Left    int64 `json:"left"`    // they were rejected
 
 	// Rows that are in the cluster and not in the file.
 	Deleted     int64 `json:"deleted,omitempty"`     // in the source
 	Unconfirmed int64 `json:"unconfirmed,omitempty"` // deletions and overwrites that need confirmation
 	OnlyHere    int64 `json:"onlyHere,omitempty"`    // they were created here
 
-	// Before are those of them that an earlier run has taken. They were not sent again.
+	// Before counts the lines that an earlier run has imported, and that were not sent again.
 	Before int64 `json:"before,omitempty"`
 
-	// Reasons are why lines were left, or not taken whole: the first ones of each.
+	// Reasons say why lines were rejected, or imported only in part.
 	Reasons []Reason `json:"reasons,omitempty"`
 
 	mu     sync.Mutex
@@ -123,24 +123,24 @@ type Part struct {
 	lockout atomic.Bool // some of its rules or ACLs await confirmation
 }
 
-// State is what came of a part.
+// State sums up the result of a part.
 type State string
 
 // The states of a part.
 const (
-	Taken   State = "complete"      // all that was there is in the cluster or, in a dry run, would be
+	Taken   State = "complete"      // everything is in the cluster or, in a dry run, would be
 	Some    State = "some left"     // the reasons say why
-	Partial State = "partial"       // the run ended before: the same command goes on
-	Read    State = "only read"     // nothing is changed, and this is not compared: its lines can be read
-	NotYet  State = "not yet taken" // this version takes no such thing; the directory keeps it
-	Beside  State = "not needed"    // it says of other parts what these say themselves
+	Partial State = "partial"       // the run was interrupted: the same command continues it
+	Read    State = "only read"     // a comparison has only checked that its lines can be read
+	NotYet  State = "not yet taken" // this version does not import it
+	Beside  State = "not needed"    // it only repeats what other parts say
 )
 
-// Reason is why lines were not taken, or not whole.
+// Reason is one cause for which lines were rejected, or imported only in part.
 type Reason struct {
 	Text  string `json:"text"`
-	Taken bool   `json:"taken,omitempty"` // but for what the text says
-	Gone  bool   `json:"gone,omitempty"`  // with its conversation or membership: nothing is to be done
+	Taken bool   `json:"taken,omitempty"` // they were imported, except for what the text says
+	Gone  bool   `json:"gone,omitempty"`  // their conversation or membership no longer exists, so nothing is missing
 	Count int64  `json:"count"`
 	Line  int64  `json:"line"`           // the first one
 	File  string `json:"file,omitempty"` // of that line, if the part is not a file
@@ -150,14 +150,14 @@ type Reason struct {
 type Remark struct {
 	File  string `json:"file"`
 	Line  int64  `json:"line"`
-	Taken bool   `json:"taken,omitempty"` // but for what the text says
-	Gone  bool   `json:"gone,omitempty"`  // with its conversation or membership: nothing is to be done
+	Taken bool   `json:"taken,omitempty"` // they were imported, except for what the text says
+	Gone  bool   `json:"gone,omitempty"`  // their conversation or membership no longer exists, so nothing is missing
 	Text  string `json:"text"`
 
 	Conflict *loader.Conflict `json:"conflict,omitempty"`
 }
 
-// before counts lines from a first one on that were taken by an earlier run. Some are gone.
+// before counts lines that an earlier run has imported, starting at the line first.
 func (p *Part) before(lines, gone int, first int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -203,7 +203,7 @@ func (p *Part) count(a *loader.Answer) {
 	p.Added, p.There, p.Changed = p.Added+int64(a.Added), p.There+int64(a.There), p.Changed+int64(a.Changed)
 }
 
-// end says what came of a part whose lines were all read.
+// end sets the state of a file that has been read to its end.
 func (p *Part) end(m Mode, name string) {
 	p.State = Taken
 	compared := []string{loader.Conversations, loader.Messages, loader.Threads, loader.Schemas, loader.Files}
@@ -228,7 +228,7 @@ func (p *Part) sortReasons() {
 	}
 }
 
-// Before is how many lines were not sent, since an earlier run has taken them.
+// Before is how many lines were not sent, because an earlier run has imported them.
 func (r *Report) Before() (n int64) {
 	for _, p := range r.Parts {
 		n += p.Before
@@ -246,7 +246,7 @@ func (r *Report) Unread() (n int) {
 	return n
 }
 
-// Complete tells whether all data was read, and nothing was left of what can be taken.
+// Complete reports whether all data was read, and nothing was rejected.
 func (r *Report) Complete() bool { return r.Unread() == 0 && r.Invalid.Count == 0 && r.partsComplete() }
 
 func (r *Report) partsComplete() bool {

@@ -25,7 +25,7 @@ const (
 	sayEvery    = 10 * time.Second
 )
 
-// sender brings one part to a node.
+// sender sends one file of LeanCloud's data to the nodes.
 type sender struct {
 	*run
 
@@ -37,7 +37,7 @@ type sender struct {
 	said  time.Time
 	sent  atomic.Int64 // lines that were answered
 
-	whole time.Time // the source has all conversations that were there then; zero: who knows
+	whole time.Time // the source has all conversations that existed at that time; zero if unknown
 
 	withheld error // why no line is sent
 
@@ -60,7 +60,7 @@ func (s *sender) bringFile(ctx context.Context, f *source.File) error {
 }
 
 func (s *sender) read(f *source.File, out *lanes) error {
-	// Of conversations that are not in the sources there may be something to say each time.
+	// Lines of conversations that the sources lack may get a remark in every run, so they have chunks of their own.
 	chunks := map[bool]*chunk{true: newChunk(s.name + " " + s.class), false: newChunk(s.name + " " + s.class)}
 	end := func(listed bool) error {
 		c := chunks[listed]
@@ -76,7 +76,7 @@ func (s *sender) read(f *source.File, out *lanes) error {
 		i, err := s.check(l)
 		if err != nil {
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Text: err.Error()})
-			return nil //nolint:nilerr // the others are taken
+			return nil //nolint:nilerr // the other lines are imported
 		}
 		if !s.lookUp(&i) {
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Gone: true, Text: loader.DeletedThere})
@@ -94,7 +94,7 @@ func (s *sender) read(f *source.File, out *lanes) error {
 	return errors.Join(err, end(true), end(false), out.flush())
 }
 
-// send sends the lines of a chunk, unless they were taken before.
+// send sends the lines of a chunk, unless an earlier run has imported them.
 func (s *sender) send(c *chunk, out *lanes) error {
 	items := c.close()
 	c.salt = s.cacheSalt()
@@ -173,12 +173,12 @@ func (s *sender) fitted(text []byte) ([]byte, error) {
 	}
 }
 
-// bring sends a batch until there is an answer for all of it.
+// bring sends a batch until all its lines are answered.
 func (s *sender) bring(ctx context.Context, b *batch) error {
 	return s.deliver(ctx, b, s.ask, s.answered)
 }
 
-// wouldBe tells whether what a node misses would be there by then, if this were no dry run.
+// wouldBe reports, in a dry run, whether a real run would have created what the node misses.
 func (r *run) wouldBe(key, text string) bool {
 	kind, ok := map[string]string{loader.NoConversation: "", loader.NoRole: classes.RoleClass + " ", loader.NoFile: files.Class + " "}[text]
 	return ok && r.Mode == DryRun && r.listed.has(kind+key)
@@ -207,11 +207,11 @@ func (s *sender) answered(b *batch, a *loader.Answer) {
 	for _, r := range a.Remarks {
 		switch {
 		case r.Item < 0 || r.Item >= len(b.items):
-		case s.Mode == DryRun && r.Taken && s.isExpected(r.Text): // it would be taken
+		case s.Mode == DryRun && r.Taken && s.isExpected(r.Text): // it would be imported
 		case s.threads && r.Text == loader.OfThread:
 			s.part.count(&loader.Answer{There: 1})
 		case s.wouldBe(b.items[r.Item].key, r.Text):
-			s.part.count(&loader.Answer{Added: 1}) // it would be there by then
+			s.part.count(&loader.Answer{Added: 1}) // a real run would have created it
 		default:
 			s.told(&b.items[r.Item], &r)
 		}
@@ -236,7 +236,7 @@ func (s *sender) isExpected(text string) bool {
 		s.name == loader.Schemas && strings.Contains(text, "rules are missing or different here")
 }
 
-// told keeps what a node has said of a line.
+// told records a node's remark on a line.
 func (s *sender) told(i *item, r *loader.Remark) {
 	if r.Text == loader.DeletedHere || r.Text == loader.DeletedThere {
 		if !i.unlisted { // else it is sent again in any case
@@ -245,7 +245,7 @@ func (s *sender) told(i *item, r *loader.Remark) {
 		s.remark(i.key, Remark{File: s.file, Line: i.number, Gone: true, Text: r.Text})
 		return
 	}
-	over := !r.Taken && loader.IsOver(r.Text) // for ever
+	over := !r.Taken && loader.IsOver(r.Text) // permanently
 	gone := over || !r.Taken && (strings.HasPrefix(r.Text, loader.NotMember) || r.Text == loader.NoConversation && s.ended(i))
 	if over {
 		i.of.gone.Add(1)
@@ -258,8 +258,7 @@ func (s *sender) told(i *item, r *loader.Remark) {
 	s.remark(i.key, Remark{File: s.file, Line: i.number, Taken: r.Taken, Gone: gone, Text: r.Text})
 }
 
-// ended tells whether the conversation of a line had ended where it comes from: it is not
-// in the directory, though it would be.
+// ended reports whether a line's conversation was deleted in the source: the fetch would have listed it otherwise.
 func (s *sender) ended(i *item) bool {
 	if s.deleted.has(i.key) {
 		return true
@@ -274,7 +273,7 @@ func (s *sender) ended(i *item) bool {
 	return line.Timestamp < s.whole.UnixMilli() && line.Created.Before(s.whole)
 }
 
-// progress says now and then how far the part is: upto are the bytes that were read.
+// progress reports at intervals how far the file has been read. The argument is in bytes.
 func (s *sender) progress(upto int64) {
 	now := clock.System()
 	if s.said.IsZero() {
