@@ -147,6 +147,11 @@ life: build
 chat-costs: build
 	QUORATE_COSTS=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestChatCosts ./e2e
 
+# An import of MESSAGES messages, 20 in each conversation, against a tenth of that and against "bench ingest".
+.PHONY: import-bench
+import-bench: build
+	IMPORT_MESSAGES=$(or $(MESSAGES),1000000) $(GO) test -vet=off -count=1 -tags=e2e -timeout=1h -v -run '^TestImportSpeed$$' ./e2e
+
 # The rows that a page of a query reads among 10,000 conversations or users, and among 100,000.
 .PHONY: query-costs
 query-costs:
