@@ -16,6 +16,10 @@ import (
 	"github.com/quorate/quorate/internal/importer/native"
 	"github.com/quorate/quorate/internal/importer/plan"
 	"github.com/quorate/quorate/internal/importer/reader"
+	"github.com/quorate/quorate/internal/importer/sendbird"
+	"github.com/quorate/quorate/internal/importer/slack"
+	"github.com/quorate/quorate/internal/importer/stream"
+	"github.com/quorate/quorate/internal/importer/tencent"
 )
 
 const (
@@ -28,7 +32,7 @@ const (
 var ErrLeanCloud = errors.New("the files are not in a format that can be translated")
 
 func readers() []reader.Reader {
-	return []reader.Reader{native.Reader()}
+	return []reader.Reader{native.Reader(), slack.Reader(), stream.Reader(), sendbird.Reader(), tencent.Reader()}
 }
 
 // Formats returns the names of all formats.
@@ -53,6 +57,7 @@ func Recognize(ctx context.Context, paths []string, h HistoryOptions) (string, e
 type sources struct {
 	format  string
 	all     []plan.Source
+	inputs  []*archive.FS // of all
 	closers []io.Closer
 }
 
@@ -94,6 +99,10 @@ func openSources(ctx context.Context, paths []string, h HistoryOptions) (_ *sour
 		return nil, ErrLeanCloud
 	case unknown != "":
 		return nil, fmt.Errorf("%s has the format %s, but %s is not recognised: leave it out, or name the format with --from", known, s.format, unknown)
+	}
+	if len(s.all) > 1 && s.all[0].Reader.Split {
+		files := archive.Join(s.inputs)
+		s.all = []plan.Source{{Reader: s.all[0].Reader, Files: files, Attachments: files}}
 	}
 	return s, nil
 }
@@ -140,7 +149,7 @@ func (s *sources) open(ctx context.Context, path string, h HistoryOptions, sever
 	} else if several {
 		one.Prefix = filepath.ToSlash(path)
 	}
-	s.all = append(s.all, one)
+	s.all, s.inputs = append(s.all, one), append(s.inputs, files)
 	return found[0].Name, nil
 }
 

@@ -41,6 +41,7 @@ func Open(ctx context.Context, name string, limits Limits) (*FS, error) {
 		return nil, err
 	}
 	f := newFS(limits)
+	f.label = escape(filepath.Base(filepath.Clean(name)))
 	switch {
 	case info.IsDir():
 		err = f.addFolder(ctx, name)
@@ -119,7 +120,9 @@ func (f *FS) addFile(ctx context.Context, name string, size int64) error {
 	case slices.Contains([]string{".zip", ".tar", ".tgz"}, filepath.Ext(base)), filepath.Ext(base) == ".gz" && len(head) < 2:
 		return damaged(errors.New("it does not start like an archive"))
 	}
-	return f.insert(escape(base), content.Size(), section(content, 0, content.Size()))
+	f.single = &node{name: escape(base), size: content.Size(), open: section(content, 0, content.Size())}
+	f.root.children[f.single.name] = f.single
+	return nil
 }
 
 // start returns enough of the first bytes to recognise an archive.

@@ -153,6 +153,20 @@ func TestSingleFileAndBackslashes(t *testing.T) {
 	}
 }
 
+func TestJoin(t *testing.T) {
+	var inputs []*FS
+	for _, name := range []string{
+		save(t, "hour.gz", gzipOf([]byte("{}"))), save(t, "hour.gz", gzipOf([]byte("[]"))), save(t, "a.zip", zipOf(member{"top/b", ""})),
+	} {
+		input := must(Open(t.Context(), name, Limits{}))
+		defer input.Close()
+		inputs = append(inputs, input)
+	}
+	if err := fstest.TestFS(Join(inputs), "hour.gz", "(2) hour.gz", "a.zip/b"); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestEveryTruncationIsRefused(t *testing.T) {
 	members := []member{{"a.json", strings.Repeat("a", 512)}, {"b.json", "b"}}
 	whole := tarOf(members...)

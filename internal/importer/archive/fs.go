@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -16,6 +17,8 @@ import (
 // FS is an opened input. It keeps an index of the names in memory, and no content. It is safe for concurrent use.
 type FS struct {
 	root    *node
+	label   string // the base name of the input
+	single  *node  // the input, if it is one file and not an archive
 	entries int
 	budget  *budget
 	closers []io.Closer
@@ -23,6 +26,9 @@ type FS struct {
 }
 
 var _ fs.StatFS = (*FS)(nil)
+
+// AttachmentDir is the name of the folder that has the attachments of an input, and no data.
+const AttachmentDir = "files"
 
 type opener func() (io.ReadCloser, error)
 
@@ -113,6 +119,23 @@ func (f *FS) dropTopFolders() {
 		}
 		f.root.children = only.children
 	}
+}
+
+// Join returns a file system with a folder or a file for each input, which has the input's base name. There must be at
+// least one. The limits of the first apply to their sum. The inputs must stay open, and the result needs no closing.
+func Join(inputs []*FS) *FS {
+	joined := newFS(inputs[0].budget.Limits)
+	for i, input := range inputs {
+		name := input.label
+		for joined.root.children[name] != nil || name == "." || name == AttachmentDir || !fs.ValidPath(name) {
+			name = fmt.Sprintf("(%d) %s", i+1, strings.Trim(name, "/"))
+		}
+		child := *cmp.Or(input.single, input.root)
+		child.name, joined.root.children[name] = name, &child
+		joined.budget.stored += input.budget.stored
+		joined.budget.unpacked += input.budget.unpacked
+	}
+	return joined
 }
 
 // Close releases the input and its temporary files.

@@ -81,6 +81,10 @@ func (p *Plan) remove(missing func(Reference) bool) error {
 				p.observer.Invalid(at, e.Type, cause)
 				return nil
 			}
+			if p.Source(e).Reader.Partial {
+				p.observer.Lost(at, "replies to a message that is neither in the files nor in the cluster become ordinary messages", 1)
+				continue
+			}
 			p.observer.Invalid(at, NoType, fmt.Errorf("%w (--skip-invalid imports it without that reference)", cause))
 		}
 		return p.add(e)

@@ -19,6 +19,12 @@ type Reader struct {
 	// Read passes everything in the files to the sink. It returns an error only if it cannot continue, or if the
 	// sink has returned one.
 	Read func(ctx context.Context, files fs.FS, sink Sink) error
+	// Split says that the service delivers one app's data in several downloads. Several paths are then read as the
+	// folders of one file system.
+	Split bool
+	// Partial says that the service exports a range of time. A reply to a message that is missing is then counted, and
+	// is not an error.
+	Partial bool
 }
 
 // Position is a place in the source, for reports.

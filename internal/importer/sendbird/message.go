@@ -101,12 +101,12 @@ func (a app) files(row translate.Row, m *translate.Message) {
 	}
 	for _, f := range files {
 		f.Require("url")
-		m.Files = append(m.Files, a.Locate(format.File{
+		m.Files = append(m.Files, a.Locate(row.At, format.File{
 			URL: f.String("url"), Name: f.String("name", "file_name"), Type: f.String("type", "file_type"), Size: f.Int("size", "file_size"),
 		}))
 	}
 	if len(files) == 0 && row.Has("file_url", "url") { // in the columns of a CSV file
-		m.Files = append(m.Files, a.Locate(format.File{
+		m.Files = append(m.Files, a.Locate(row.At, format.File{
 			URL: row.String("file_url", "url"), Name: row.String("file_name"), Type: row.String("file_type"), Size: row.Int("file_size"),
 		}))
 	}

@@ -22,7 +22,7 @@ import (
 
 // Reader returns the reader for Sendbird.
 func Reader() reader.Reader {
-	return reader.Reader{Name: "sendbird", Recognize: recognize, Read: read}
+	return reader.Reader{Name: "sendbird", Recognize: recognize, Read: read, Split: true, Partial: true}
 }
 
 // lists are the arrays of an export or a page that can be long.

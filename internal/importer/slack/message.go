@@ -162,7 +162,7 @@ func (w *workspace) attach(row translate.Row, m *translate.Message) {
 			Width: f.Pixels("original_w"), Height: f.Pixels("original_h"), Seconds: f.Number("duration_ms") / 1000,
 		}
 		// Tools that download an export's files save them in one of these places.
-		file = w.Locate(file, "__uploads/"+id+"/"+file.Name, path.Dir(row.At.File)+"/attachments/"+id+"-"+file.Name)
+		file = w.Locate(row.At, file, "__uploads/"+id+"/"+file.Name, path.Dir(row.At.File)+"/attachments/"+id+"-"+file.Name)
 		switch {
 		case f.String("mode") == "tombstone" || file.URL == "" && file.Path == "":
 			w.Lost(row.At, "files that were deleted, or that the plan's limit hides, are not imported", 1)

@@ -35,7 +35,7 @@ func conversationFiles() []string {
 
 // Reader returns the reader for Slack.
 func Reader() reader.Reader {
-	return reader.Reader{Name: "slack", Recognize: recognize, Read: read}
+	return reader.Reader{Name: "slack", Recognize: recognize, Read: read, Partial: true}
 }
 
 func recognize(files fs.FS) bool {
@@ -107,13 +107,13 @@ func (w *workspace) lists(ctx context.Context) (channels []*channel, err error) 
 }
 
 func (w *workspace) messages(ctx context.Context) error {
-	names, err := translate.DataFiles(w.files)
+	names, err := fs.Glob(w.files, "*/*.json*")
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
 		day, isJSON := strings.CutSuffix(strings.TrimSuffix(path.Base(name), ".gz"), ".json")
-		if !isJSON || len(day) != len("2006-01-02") || strings.Trim(day, "0123456789-") != "" || strings.Count(name, "/") != 1 {
+		if !isJSON || len(day) != len("2006-01-02") || strings.Trim(day, "0123456789-") != "" {
 			continue
 		}
 		// macOS stores accented names in decomposed form.
@@ -167,7 +167,7 @@ func (w *workspace) conversation(row translate.Row, file string) *channel {
 	}
 	chat := w.Describe(row.At, c.id)
 	chat.Creator, chat.Created, chat.Muted = row.User("creator"), row.Time("created"), row.Bool("is_archived")
-	chat.Distinct = file == directChats
+	chat.Distinct, chat.Fixed = file == directChats, true
 	if file == publicChannels || file == privateChannels {
 		chat.Name = name // that of a group chat is generated
 	}

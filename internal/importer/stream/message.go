@@ -152,7 +152,7 @@ func (a *app) attachments(row translate.Row, m *translate.Message) {
 		case attachment.Has("og_scrape_url"):
 			a.Lost(row.At, "link previews are not imported", 1)
 		case isFile && attachment.Has("asset_url", "image_url", "thumb_url"):
-			m.Files = append(m.Files, a.Locate(format.File{
+			m.Files = append(m.Files, a.Locate(row.At, format.File{
 				URL: attachment.String("asset_url", "image_url", "thumb_url"), Name: attachment.String("title", "fallback"),
 				Type: attachment.String("mime_type"), Size: int64(attachment.Number("file_size", "size")), Seconds: attachment.Number("duration"),
 				Width: attachment.Pixels("original_width"), Height: attachment.Pixels("original_height"),

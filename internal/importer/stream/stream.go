@@ -21,7 +21,7 @@ import (
 
 // Reader returns the reader for Stream.
 func Reader() reader.Reader {
-	return reader.Reader{Name: "stream", Recognize: recognize, Read: read}
+	return reader.Reader{Name: "stream", Recognize: recognize, Read: read, Split: true, Partial: true}
 }
 
 // lists are the arrays of an export that can be long.
@@ -189,7 +189,7 @@ func (a *app) channel(row translate.Row) wire.ConversationID {
 	}
 	c := a.Describe(row.At, id)
 	kind, name, _ := strings.Cut(string(id), ":")
-	c.Distinct, c.Preferred = strings.HasPrefix(name, distinctPrefix), kind == "messaging"
+	c.Distinct, c.Fixed, c.Preferred = strings.HasPrefix(name, distinctPrefix), true, kind == "messaging"
 	c.Creator, c.Created, c.Updated = a.userIn(row, "created_by", "created_by_id"), row.Time("created_at"), row.Time("updated_at")
 	c.Muted, c.MemberCount = row.Bool("frozen"), row.Int("member_count")
 	c.Closed, c.Deleted = row.Bool("disabled") || c.Closed, row.Time("deleted_at") != 0 || c.Deleted

@@ -80,7 +80,7 @@ func (a app) body(row translate.Row, m *translate.Message) {
 			m.Location = &format.Location{Latitude: content.Number("Latitude"), Longitude: content.Number("Longitude")}
 			text.WriteString(content.String("Desc"))
 		case slices.Contains([]string{"TIMImageElem", "TIMSoundElem", "TIMFileElem", "TIMVideoFileElem"}, kind):
-			if file := a.Locate(fileOf(content)); file.URL != "" {
+			if file := a.Locate(row.At, fileOf(content)); file.URL != "" {
 				m.Files = append(m.Files, file)
 			} else {
 				a.Lost(row.At, "files without a URL, which old SDKs sent, are not imported", 1)

@@ -19,7 +19,7 @@ import (
 
 // Reader returns the reader for Tencent Cloud IM.
 func Reader() reader.Reader {
-	return reader.Reader{Name: "tencent", Recognize: recognize, Read: read}
+	return reader.Reader{Name: "tencent", Recognize: recognize, Read: read, Split: true, Partial: true}
 }
 
 // lists are the arrays that can be long. The others are in responses of at most 1 MB.

@@ -28,6 +28,8 @@ type Chat struct {
 	// Distinct says that the source allows its members no second such conversation. With two members it becomes their
 	// direct chat, unless it has something that a direct chat cannot have.
 	Distinct bool
+	// Fixed says that it never had other members. Other senders are then bots, and do not rule out a direct chat.
+	Fixed bool
 	// Preferred decides between distinct conversations of the same two users.
 	Preferred bool
 	// MemberCount is how many members the source has counted. It may list fewer.
@@ -54,6 +56,8 @@ type Person struct {
 	Settings    format.Chat
 	Entry       format.ChatEntry
 }
+
+func (p *Person) isMember() bool { return p.IsMember && !p.Excluded }
 
 // MarkHidden is the bit of [format.ChatEntry.Marks] that leaves a chat out of the list.
 const MarkHidden = 8
@@ -106,11 +110,11 @@ func (c *Chat) pair() (users [2]wire.UserID, ok bool) {
 		if p.Ban != nil || p.Member.Muted {
 			return users, false
 		}
-		if p.IsMember {
+		if p.isMember() {
 			list = append(list, p.Member.User)
 		}
 	}
-	outsider := slices.ContainsFunc(c.senders, func(u wire.UserID) bool { return !slices.Contains(list, u) })
+	outsider := !c.Fixed && slices.ContainsFunc(c.senders, func(u wire.UserID) bool { return !slices.Contains(list, u) })
 	if len(list) != 2 || c.MemberCount > 2 || outsider || c.restricted() {
 		return users, false
 	}
@@ -118,14 +122,14 @@ func (c *Chat) pair() (users [2]wire.UserID, ok bool) {
 	return [2]wire.UserID(list), true
 }
 
+// excludes reports whether the conversation is a direct chat, and the user is a third one.
+func (c *Chat) excludes(user wire.UserID) bool {
+	return c.Users != nil && user != "" && !slices.Contains(c.Users, user)
+}
+
 func (c *Chat) restricted() bool { return c.Muted || c.Closed || c.Deleted || c.targeted }
 
-func (o *Output) finishChats() {
-	for _, c := range o.chats.all {
-		for _, p := range c.people.all {
-			p.IsMember = p.IsMember && !p.Excluded
-		}
-	}
+func (o *Output) chooseDirectChats() {
 	direct := map[[2]wire.UserID]*Chat{}
 	for _, c := range o.chats.all {
 		if !c.Described || !c.Distinct {
@@ -138,9 +142,6 @@ func (o *Output) finishChats() {
 	}
 	for users, c := range direct {
 		c.Kind, c.Users = format.KindDirect, users[:]
-	}
-	for _, c := range o.chats.all {
-		o.sendChat(c)
 	}
 }
 
@@ -165,7 +166,7 @@ func (o *Output) sendChat(c *Chat) {
 	}
 	in, members := format.InConversation{Conversation: c.ID}, 0
 	for _, p := range c.people.all {
-		if p.IsMember {
+		if p.isMember() {
 			members++
 		}
 		o.sendPerson(c, in, p)
@@ -198,7 +199,7 @@ func (o *Output) sendPerson(c *Chat, in format.InConversation, p *Person) {
 		p.Ban.InConversation, p.Ban.User = in, user
 		o.emit(p.At, p.Ban)
 		return
-	case !p.IsMember:
+	case !p.isMember():
 		if p.Member.Muted {
 			o.emit(p.At, &format.Mute{InConversation: in, User: user, Until: p.Member.MutedUntil})
 		}
@@ -217,7 +218,8 @@ func (o *Output) sendPerson(c *Chat, in format.InConversation, p *Person) {
 }
 
 func (o *Output) sendSettings(in format.InConversation, user wire.UserID, p *Person) {
-	if known := o.messages[o.key(in.Conversation, p.ReadMessage)]; known.chat != nil && !known.hidden() && !known.removed {
+	p.Settings.HiddenMessages = slices.DeleteFunc(p.Settings.HiddenMessages, func(id wire.MessageID) bool { return !o.isSent(in.Conversation, id) })
+	if o.isSent(in.Conversation, p.ReadMessage) {
 		o.emit(p.At, &format.Read{InConversation: in, User: user, Message: p.ReadMessage})
 	} else if p.ReadMessage != "" {
 		o.Lost(p.At, "members whose last read message is not imported have read everything", 1)

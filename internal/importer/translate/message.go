@@ -56,6 +56,14 @@ func (i indexed) hidden() bool {
 	return i.chat != nil && (i.withheld || i.chat.Deleted || i.time <= i.chat.Truncated)
 }
 
+// isSent reports whether a message is imported with its content.
+func (o *Output) isSent(conversation wire.ConversationID, id wire.MessageID) bool {
+	known := o.messages[o.key(conversation, id)]
+	return known.chat != nil && known.chat.ID == conversation && !known.hidden() && !known.removed
+}
+
+const thirdUsers = "reactions and votes of third users in direct chats are not imported"
+
 // tie holds the messages of one conversation and time, until all have come and can be sorted.
 type tie struct {
 	count   int
@@ -165,6 +173,10 @@ func (o *Output) send(m *Message) {
 		o.emit(m.at, &format.Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Deletion: m.Deletion})
 		return
 	}
+	if known.chat.excludes(m.From) {
+		m.From, m.SenderName = "", cmp.Or(m.SenderName, o.Name(m.From), string(m.From))
+		o.Lost(m.at, "messages of bots and other third users in direct chats come from the app, with their sender's name", 1)
+	}
 	o.detach(m, &m.Thread)
 	o.detach(m, &m.ReplyTo)
 	if known.removed {
@@ -188,7 +200,9 @@ func (o *Output) send(m *Message) {
 	}
 	for _, v := range m.votes {
 		v.InConversation, v.Message = in, id
-		o.once(m.at, &v)
+		if o.LostIf(known.chat.excludes(v.User), m.at, thirdUsers); !known.chat.excludes(v.User) {
+			o.once(m.at, &v)
+		}
 	}
 }
 
@@ -248,6 +262,8 @@ func (o *Output) react(at reader.Position, r format.Reaction) {
 		o.Lost(at, "reactions to messages that are not in the files are not imported", 1)
 	case known.hidden() || known.removed:
 		o.Lost(at, "reactions to deleted or hidden messages are not imported", 1)
+	case known.chat.excludes(r.User):
+		o.Lost(at, thirdUsers, 1)
 	default:
 		if r.Conversation = known.chat.ID; o.once(at, &r) {
 			known.reactions--

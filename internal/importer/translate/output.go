@@ -36,10 +36,11 @@ type Output struct {
 	// GlobalIDs says that a message's id is unique in the whole source, so that a reaction needs no conversation.
 	GlobalIDs bool
 
-	files  fs.FS
-	sink   reader.Sink
-	survey bool  // it is the first pass
-	err    error // the sink's
+	files          fs.FS
+	attachmentDirs []string
+	sink           reader.Sink
+	survey         bool  // it is the first pass
+	err            error // the sink's
 
 	users     table[wire.UserID, profile]
 	chats     table[wire.ConversationID, Chat]
@@ -72,17 +73,24 @@ func (t *table[K, V]) get(key K) (v *V, added bool) {
 // Run translates files. See [Output] for why it calls read twice.
 func Run(files fs.FS, sink reader.Sink, read func(*Output) error) error {
 	o := &Output{
-		files: files, sink: sink,
+		files: files, sink: sink, survey: true,
 		messages: map[digest]indexed{}, ties: map[digest]*tie{}, sent: map[digest]bool{},
 		used: map[string]bool{}, unknown: map[string]bool{},
 	}
-	for _, o.survey = range []bool{true, false} {
-		if err := read(o); err != nil {
-			return err
-		}
+	o.attachmentDirs, _ = fs.Glob(files, "*/"+archive.AttachmentDir) // the pattern is valid
+	o.attachmentDirs = append(o.attachmentDirs, archive.AttachmentDir)
+	if err := read(o); err != nil {
+		return err
+	}
+	o.survey = false
+	o.chooseDirectChats()
+	if err := read(o); err != nil {
+		return err
 	}
 	o.finishMessages()
-	o.finishChats()
+	for _, c := range o.chats.all {
+		o.sendChat(c)
+	}
 	for _, u := range o.users.all {
 		o.emit(u.at, &u.User)
 	}
@@ -215,10 +223,11 @@ func (o *Output) Unread(at reader.Position, object *Object, noun string) {
 
 // Locate gives a file the first of some paths that exists in the input. It also looks where "wget -x -P files" saves
 // the file's URL. A base name alone is not enough, because it could attach another message's file.
-func (o *Output) Locate(f format.File, paths ...string) format.File {
+func (o *Output) Locate(at reader.Position, f format.File, paths ...string) format.File {
 	if u, err := url.Parse(f.URL); err == nil && u.Host != "" {
-		saved := attachmentDir + "/" + u.Host + u.Path
-		paths = append(paths, saved+"?"+u.RawQuery, saved)
+		for _, dir := range o.attachmentDirs {
+			paths = append(paths, dir+"/"+u.Host+u.Path+"?"+u.RawQuery, dir+"/"+u.Host+u.Path)
+		}
 		if f.Name == "" && len(u.Path) > 1 {
 			f.Name = strings.ToValidUTF8(path.Base(u.Path), "_")
 		}
@@ -228,7 +237,9 @@ func (o *Output) Locate(f format.File, paths ...string) format.File {
 			continue
 		}
 		if info, err := fs.Stat(o.files, name); err == nil && !info.IsDir() {
-			f.Path, o.used[name] = name, true
+			// Services remove metadata from pictures after they have noted the size.
+			o.LostIf(f.Size != 0 && f.Size != info.Size(), at, "saved files whose size differs from the source's are imported as they are")
+			f.Path, f.Size, o.used[name] = name, info.Size(), true
 			break
 		}
 	}

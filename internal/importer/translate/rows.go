@@ -322,17 +322,15 @@ func extension(name string) string {
 	return path.Ext(name)
 }
 
-// attachmentDir is the folder in which attachments are looked for. No file in it is read as data.
-const attachmentDir = "files"
-
-// DataFiles returns the names of the JSON, CSV and gzip files, in order. The only file of an input may have any name.
+// DataFiles returns the names of the JSON, CSV and gzip files, in order. The only file of an input may have any name. It
+// leaves out the folders of attachments, because a user could have written any rows into one.
 func DataFiles(files fs.FS) (names []string, err error) {
 	var all []string
 	err = fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && name == attachmentDir:
+		case d.IsDir() && d.Name() == archive.AttachmentDir && strings.Count(name, "/") <= 1:
 			return fs.SkipDir
 		case !d.IsDir():
 			all = append(all, name)
