@@ -161,17 +161,26 @@ func (b *backend) cluster(rw http.ResponseWriter, _ *http.Request) {
 	answer(rw, map[string]any{"app": b.App, "servers": b.origins("ws"), "users": append([]User{}, b.Users...)})
 }
 
+type localeKey struct{}
+
+// SignInLocale returns the page's language tag from the context of [Cluster.BeforeSignIn], or "" if it has named none.
+func SignInLocale(ctx context.Context) string {
+	locale, _ := ctx.Value(localeKey{}).(string)
+	return locale
+}
+
 // token lets anybody in as anybody. A real app looks at its own sign-in here.
 func (b *backend) token(rw http.ResponseWriter, r *http.Request) {
 	var asked struct {
-		User wire.UserID `json:"user"`
+		User   wire.UserID `json:"user"`
+		Locale string      `json:"locale"`
 	}
 	if err := json.NewDecoder(http.MaxBytesReader(rw, r.Body, maxTokenBytes)).Decode(&asked); err != nil || asked.User == "" {
 		http.Error(rw, `want {"user": "NAME"}`, http.StatusBadRequest)
 		return
 	}
 	if b.BeforeSignIn != nil {
-		b.BeforeSignIn(r.Context(), asked.User)
+		b.BeforeSignIn(context.WithValue(r.Context(), localeKey{}, asked.Locale), asked.User)
 	}
 	token, err := client.SignToken(b.App, asked.User, cmp.Or(b.SigningKey, b.Key), b.wall(), tokenLife)
 	if err != nil {

@@ -134,6 +134,7 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 	backend.LiveKitURL = d.liveKitURL
 	if d.cmd.Samples {
 		d.addSamples(ctx, &backend)
+		defer startCommentary(ctx, d.layout.profile())()
 		report := func(err error) { d.e.say("the sample assistant cannot answer: %s", userMessage(err)) }
 		if stop, err := startAssistant(ctx, d.layout.profile(), report); err != nil {
 			report(err)

@@ -16,31 +16,40 @@ import (
 const assistantPace = 80 * time.Millisecond
 
 const (
-	assistantTopics = "Ask me about **failover**, **bots**, **calls**, **building an app** or **tea**."
-	assistantNote   = "\n\n*This answer is scripted, not written by a model.*"
+	assistantHello   = "Hello! I am a sample bot, and my answers are scripted. "
+	assistantWelcome = "Welcome to the table! Type **@** to mention me, and I will answer. "
+	assistantUnknown = "I know only a few answers. "
+	assistantTopics  = "Ask me about **failover**, **bots**, **calls**, **building an app** or **tea**."
+	assistantNote    = "\n\n*This answer is scripted, not written by a model.*"
+
+	streamExample = "```go\nstream, err := chat.Stream(ctx, client.Draft{})\nerr = stream.Append(ctx, \"Hello, \")\nerr = stream.End(ctx, \"world\")\n```\n\n"
+	chatExample   = "```tsx\n<QuorateProvider user={user} options={options}>\n  <Chat />\n</QuorateProvider>\n```\n\n"
+
+	answerFailover = "Every chat is a **Raft log** with a replica on three nodes. " +
+		"A message counts as sent once two of them have it on disk. When its leader dies:\n\n" +
+		"1. The other two elect a new one.\n2. Clients reconnect, and retry without duplicates.\n" +
+		"3. The node comes back, and fetches what it has missed.\n\nTry it: click **Kill** in the cluster panel, even while I am writing."
+	answerBots = "I am an ordinary user, run by the Go client's `StartBot`. I stream like this:\n\n" + streamExample +
+		"To connect a real model, see `docs/guides/bots.md`."
+	answerCalls = "Quorate rings, and keeps the record of a call: try it with a second tab. " +
+		"Sound and video need a **LiveKit** server, which `docs/guides/calls.md` sets up."
+	answerApps = "This messenger is one component of the React kit:\n\n" + chatExample + "`docs/tutorial.md` builds a whole app with it."
 )
 
 // scriptedAnswer returns the answer of the first pattern that a question matches.
-func scriptedAnswer(question string) string {
+func scriptedAnswer(question string, l sampleLanguage) string {
 	for _, line := range []struct{ pattern, answer string }{
-		{`\b(fail|kill|node|cluster|raft|lead|crash)|节点|集群|故障`, "Every chat is a **Raft log** with a replica on three nodes. " +
-			"A message counts as sent once two of them have it on disk. When its leader dies:\n\n" +
-			"1. The other two elect a new one.\n2. Clients reconnect, and retry without duplicates.\n" +
-			"3. The node comes back, and fetches what it has missed.\n\nTry it: click **Kill** in the cluster panel, even while I am writing."},
-		{`\b(bots?|ai|llm|model|stream\w*)\b|机器人|模型`, "I am an ordinary user, run by the Go client's `StartBot`. I stream like this:\n\n" +
-			"```go\nstream, err := chat.Stream(ctx, client.Draft{})\nerr = stream.Append(ctx, \"Hello, \")\nerr = stream.End(ctx, \"world\")\n```\n\n" +
-			"To connect a real model, see `docs/guides/bots.md`."},
-		{`\b(call|video|livekit)|通话|视频`, "Quorate rings, and keeps the record of a call: try it with a second tab. " +
-			"Sound and video need a **LiveKit** server, which `docs/guides/calls.md` sets up."},
-		{`\b(build|apps?\b|react|sdk|code)|开发|应用`, "This messenger is one component of the React kit:\n\n" +
-			"```tsx\n<QuorateProvider user={user} options={options}>\n  <Chat />\n</QuorateProvider>\n```\n\n`docs/tutorial.md` builds a whole app with it."},
+		{`\b(fail|kill|node|cluster|raft|lead|crash)|节点|集群|故障`, answerFailover},
+		{`\b(bots?|ai|llm|model|stream\w*)\b|机器人|模型`, answerBots},
+		{`\b(call|video|livekit)|通话|视频`, answerCalls},
+		{`\b(build|apps?\b|react|sdk|code)|开发|应用`, answerApps},
 		{`\b(teas?|steep|brew)\b|茶`, sampleBrewing},
 	} {
 		if regexp.MustCompile("(?i)" + line.pattern).MatchString(question) {
-			return line.answer + assistantNote
+			return l.text(line.answer) + l.text(assistantNote)
 		}
 	}
-	return "I know only a few answers. " + assistantTopics + assistantNote
+	return l.text(assistantUnknown) + l.text(assistantTopics) + l.text(assistantNote)
 }
 
 // assistant is the sample bot of "quorate dev". It answers in direct chats and when it is mentioned. In the sample
@@ -76,13 +85,17 @@ func (a assistant) answer(ctx context.Context, m client.Message) error {
 		return err
 	}
 	question, _ := m.Text()
+	l := sampleEnglish
+	if regexp.MustCompile(`\p{Han}`).MatchString(question) {
+		l = sampleChinese
+	}
 	draft := client.Draft{ClientID: string(m.ID), Thread: m.Thread, ContentType: "text/markdown"}
 	switch {
 	case info.Policy != nil && info.Policy.Preset == client.Pair, slices.Contains(m.Mentions, sampleAssistant):
-		return streamWords(ctx, chat, draft, scriptedAnswer(question))
-	case m.Conversation == sampleGroup:
+		return streamWords(ctx, chat, draft, scriptedAnswer(question, l))
+	case strings.HasPrefix(string(m.Conversation), sampleGroup):
 		draft.ClientID, draft.ReplyTo = string(m.From), m.ID // the server deduplicates by ClientID for a day, so each user is greeted once
-		return streamWords(ctx, chat, draft, "Welcome to the table! Type **@** to mention me, and I will answer. "+assistantTopics+assistantNote)
+		return streamWords(ctx, chat, draft, l.text(assistantWelcome)+l.text(assistantTopics)+l.text(assistantNote))
 	default:
 		return nil
 	}

@@ -17,6 +17,9 @@ const (
 // sampleIDPrefix is the prefix of the ClientID (the sender's own id for a message) of all generated messages.
 const sampleIDPrefix = "sample-"
 
+// sampleGreeting follows the mention with which a new user is welcomed to the sample group.
+const sampleGreeting = "there you are! Say hello to everybody."
+
 const sampleBrewing = `Use about **2 g of leaves** per cup:
 
 | Tea | Water | Time |
@@ -92,7 +95,12 @@ func sampleChats() []sampleChat {
 		}},
 		{
 			id: sampleCommunity, name: "Wonderland", emoji: "🍄", preset: "PRESET_COMMUNITY", listed: true,
-			script: []sampleMessage{{from: sampleAlice, text: "This is a community. Choose one of its topics above."}},
+			script: []sampleMessage{
+				{from: sampleAlice, text: "This is a community. Choose one of its topics above.", reactions: []sampleReaction{{sampleWukong, "👍"}}},
+				{from: sampleHatter, text: "Riddles is mine. Answers are optional.", reactions: []sampleReaction{{sampleAlice, "😂"}}},
+				{from: sampleWukong, text: "And in Travel I am looking for company on the way west."},
+				{from: sampleAlice, text: "Each topic has its own unread count, so follow only what you like."},
+			},
 			topics: []sampleChat{
 				{name: "Riddles", script: []sampleMessage{
 					{from: sampleHatter, text: "Why is a raven like a writing-desk?"},
@@ -107,9 +115,9 @@ func sampleChats() []sampleChat {
 }
 
 // sampleDirectChats returns the direct messages that the sample users send to each new user.
-func sampleDirectChats() [][]sampleMessage {
+func sampleDirectChats(l sampleLanguage) [][]sampleMessage {
 	return [][]sampleMessage{
-		{{from: sampleAssistant, streamed: true, text: "Hello! I am a sample bot, and my answers are scripted. " + assistantTopics}},
+		{{from: sampleAssistant, streamed: true, text: l.text(assistantHello) + l.text(assistantTopics)}},
 		{
 			{from: sampleWukong, text: "你好！周五的茶会你来吗？"},
 			{from: sampleWukong, text: "我从花果山带了些新茶，给你留一罐 🍵"},

@@ -9,13 +9,15 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/web"
 	"github.com/quorate/quorate/wire"
 )
 
 // seededProperty is a property in a user's profile. It records that the user's sample chats have been created. For the
-// owner of the sample group, it records that the chats shared by all users have been created. Its value is
+// owner of the sample group, it records that the chats shared by all users have been created, once for each language.
+// Its value is
 // samplesVersion. A profile with any other value is seeded again, so a data directory with an older version of the
 // samples gets the current samples too.
 const (
@@ -30,23 +32,28 @@ type jsonFields = map[string]any
 // app's settings may forbid a step. A failure is therefore only printed, and stops neither the cluster's start nor the
 // sign-in.
 func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
-	once := func(ctx context.Context, user string, seed func(*seeder, context.Context, string)) {
+	once := func(ctx context.Context, user, property string, language sampleLanguage, seed func(*seeder, context.Context, string)) {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)
 		defer cancel()
-		s := &seeder{profile: d.layout.profile()}
-		if !s.seeded(ctx, user) {
+		s := &seeder{profile: d.layout.profile(), language: language}
+		if !s.seeded(ctx, user, property) {
 			seed(s, ctx, user)
-			s.call(ctx, "", "set_profile", jsonFields{"user": user, "set": jsonFields{seededProperty: samplesVersion}})
+			s.call(ctx, "", "set_profile", jsonFields{"user": user, "set": jsonFields{property: samplesVersion}})
 		}
 		if s.err != nil {
 			d.e.say("the sample chats of %q are incomplete: %v", user, s.err)
 		}
 	}
-	once(ctx, sampleHatter, (*seeder).createChats)
+	once(ctx, sampleHatter, seededProperty, sampleEnglish, (*seeder).createChats)
 	demo.Users = sampleUsers()
 	demo.BeforeSignIn = func(ctx context.Context, user wire.UserID) {
 		if user != sampleAssistant && !slices.ContainsFunc(demo.Users, func(u web.User) bool { return u.ID == user }) {
-			once(ctx, string(user), (*seeder).welcome)
+			language := sampleEnglish
+			if strings.HasPrefix(web.SignInLocale(ctx), "zh") {
+				language = sampleChinese
+				once(ctx, sampleHatter, language.id(seededProperty), language, (*seeder).createChats)
+			}
+			once(ctx, string(user), seededProperty, language, (*seeder).welcome)
 		}
 	}
 }
@@ -55,13 +62,15 @@ func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 // methods do nothing. The server deduplicates the requests for a day, so an interrupted or concurrent run leaves no
 // duplicates.
 type seeder struct {
-	profile profile
-	err     error
+	profile  profile
+	language sampleLanguage
+	err      error
 }
 
 // seederResponse has the fields that the seeder reads from any response.
 type seederResponse struct {
 	ID, URL      string
+	Count        int
 	FileID       string `json:"file_id"`
 	Image, Audio json.RawMessage
 	People       []struct {
@@ -85,9 +94,9 @@ func (s *seeder) request(ctx context.Context, what string, q nodeRequest) (respo
 	return response
 }
 
-func (s *seeder) seeded(ctx context.Context, user string) bool {
+func (s *seeder) seeded(ctx context.Context, user, property string) bool {
 	people := s.call(ctx, "", "get_people", jsonFields{"users": []string{user}}).People
-	return len(people) == 1 && people[0].Profile.Properties[seededProperty] == samplesVersion
+	return len(people) == 1 && people[0].Profile.Properties[property] == samplesVersion
 }
 
 func (s *seeder) createChats(ctx context.Context, owner string) {
@@ -98,8 +107,9 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 		members = append(members, u.ID)
 	}
 	for _, chat := range sampleChats() {
+		id := s.language.id(chat.id)
 		policy := jsonFields{"past": true, "listed": chat.listed}
-		fields := jsonFields{"id": chat.id, "name": chat.name, "policy": policy, "properties": jsonFields{"avatar": sampleAvatar(chat.emoji)}}
+		fields := jsonFields{"id": id, "name": s.language.text(chat.name), "policy": policy, "properties": jsonFields{"avatar": sampleAvatar(chat.emoji)}}
 		switch chat.id {
 		case sampleAccount:
 			fields["kind"] = "KIND_SYSTEM"
@@ -109,14 +119,15 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 			fields["preset"], fields["owner"], fields["members"], policy["member_limit"] = chat.preset, owner, members, 10_000
 		}
 		s.create(ctx, "create_conversation", fields)
-		s.sendScript(ctx, chat.id, chat.script)
+		s.sendScript(ctx, id, chat.script)
 		for _, topic := range chat.topics {
-			if id := s.create(ctx, "create_topic", jsonFields{"conversation": chat.id, "name": topic.name, "key": topic.name}); id != "" {
-				s.sendScript(ctx, id, topic.script)
+			fields := jsonFields{"conversation": id, "name": s.language.text(topic.name), "key": topic.name}
+			if created := s.create(ctx, "create_topic", fields); created != "" {
+				s.sendScript(ctx, created, topic.script)
 			}
 		}
 	}
-	s.call(ctx, "", "change_counters", jsonFields{"conversation": sampleRoom, "set": jsonFields{"likes": 42}})
+	s.call(ctx, "", "change_counters", jsonFields{"conversation": s.language.id(sampleRoom), "set": jsonFields{"likes": 42}})
 }
 
 // create creates a conversation or topic, and returns its id. It ignores a refusal, because the conversation might
@@ -135,14 +146,14 @@ func (s *seeder) create(ctx context.Context, operation string, fields jsonFields
 
 // welcome creates a new user's direct chats, and adds the user to the shared chats.
 func (s *seeder) welcome(ctx context.Context, user string) {
-	for _, chat := range sampleDirectChats() {
+	for _, chat := range sampleDirectChats(s.language) {
 		s.sendScript(ctx, s.call(ctx, chat[0].from, "open_pair", jsonFields{"user": user}).ID, chat)
 	}
 	for _, id := range []string{sampleAccount, sampleCommunity, sampleGroup} {
-		s.call(ctx, "", "add_members", jsonFields{"conversation": id, "users": []string{user}})
+		s.call(ctx, "", "add_members", jsonFields{"conversation": s.language.id(id), "users": []string{user}})
 	}
-	fields := sampleFields(sampleGroup, fmt.Sprintf("%.16x", sha256.Sum256([]byte(user))))
-	fields["text"], fields["mentions"] = "@"+user+" there you are! Cast your vote, and say hello.", []string{user}
+	fields := sampleFields(s.language.id(sampleGroup), fmt.Sprintf("%.16x", sha256.Sum256([]byte(user))))
+	fields["text"], fields["mentions"] = "@"+user+" "+s.language.text(sampleGreeting), []string{user}
 	s.call(ctx, sampleAlice, "send_message", fields)
 }
 
@@ -158,6 +169,10 @@ func (s *seeder) sendScript(ctx context.Context, conversation string, script []s
 	var previous string // the last message outside a thread
 	for i, m := range script {
 		fields := sampleFields(conversation, i)
+		m.text = s.language.text(m.text)
+		for j, option := range m.options {
+			m.options[j] = s.language.text(option)
+		}
 		switch {
 		case m.streamed:
 			fields["streaming"], fields["content_type"] = true, "text/markdown"

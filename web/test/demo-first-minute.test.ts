@@ -122,6 +122,7 @@ describe.runIf(hasChromium)("the demo's first minute", () => {
     await photograph(page, "assistant");
     await follow("Visit a live room", "Croquet final");
     await shows(page, stored).toContain("My hedgehog has just walked off.");
+    await expect.poll(() => page.locator(stored).count()).toBeGreaterThan(3);
     await photograph(page, "room");
     await follow("Explore a community", "Wonderland");
     await page.getByRole("button", { name: "Riddles" }).click();
@@ -142,5 +143,8 @@ describe.runIf(hasChromium)("the demo's first minute", () => {
       .getByRole("button", { name: "Open" })
       .click();
     await shows(guest, ".qr-title").toEqual(["Wonderland"]);
+    await guest.locator(".qr-chat-row", { hasText: "Tea party" }).click();
+    await shows(guest, stored).toContain("Two are enough");
+    await shows(guest, `${stored}:has-text("Test message")`).toEqual([]);
   });
 });

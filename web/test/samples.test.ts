@@ -8,19 +8,19 @@ const cluster = Cluster.forTests(plain);
 const conversation = "sample-tea-party";
 const user = "小明 & co";
 
-async function signIn(user: string): Promise<void> {
+async function signIn(user: string, locale?: string): Promise<void> {
   const response = await fetch(`${cluster.chat}token`, {
     method: "POST",
-    body: JSON.stringify({ user }),
+    body: JSON.stringify({ user, locale }),
   });
   expect(await response.json()).toHaveProperty("token");
 }
 
 /** Returns the title and the number of messages of each of the user's chats. */
-async function chats(): Promise<string[]> {
+async function chats(of = user): Promise<string[]> {
   const { body } = await post<{
     chats?: { title: string; last?: { seq: string } }[];
-  }>(cluster, "list_chats", {}, user);
+  }>(cluster, "list_chats", {}, of);
   return (body.chats ?? [])
     .map((chat) => `${chat.title} ${chat.last?.seq}`)
     .sort();
@@ -39,12 +39,12 @@ test("any user gets the samples, also from two tabs at once", async () => {
   await cluster.startAgain(withSamples);
   await Promise.all([signIn(user), signIn(user)]);
   await expect
-    .poll(chats)
+    .poll(() => chats())
     .toEqual([
       "Alice 2",
       "Sample Assistant 1",
       "Tea party 13",
-      "Wonderland 1",
+      "Wonderland 4",
       "Wonderland Post 2",
       "孙悟空 2",
     ]);
@@ -58,6 +58,27 @@ test("any user gets the samples, also from two tabs at once", async () => {
     '"width":420',
   ])
     expect(messages).toContain(part);
+});
+
+test("a Chinese page gets Chinese samples", async () => {
+  await signIn("li", "zh-CN");
+  await expect
+    .poll(() => chats("li"))
+    .toEqual([
+      "Alice 2",
+      "Sample Assistant 1",
+      "仙境 4",
+      "仙境邮报 2",
+      "孙悟空 2",
+      "茶会 13",
+    ]);
+  const { body } = await post(
+    cluster,
+    "history",
+    { conversation: `${conversation}-zh` },
+    "li",
+  );
+  expect(JSON.stringify(body)).toMatch(/乌龙茶 \|.*伯爵茶|伯爵茶.*乌龙茶 \|/s);
 });
 
 test("a user who has left the group stays out", async () => {

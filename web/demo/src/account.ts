@@ -27,8 +27,9 @@ async function backend<T>(path: string, body?: object): Promise<T> {
 export async function signIn(user: string): Promise<Account> {
   const cluster = await backend<{ app: string; servers: string[] }>("/cluster");
   sessionStorage.setItem("user", user);
+  const locale = document.documentElement.lang; // that of a new user's sample chats
   const token = async () =>
-    (await backend<{ token: string }>("/token", { user })).token;
+    (await backend<{ token: string }>("/token", { user, locale })).token;
   const options = { ...cluster, token, device: browserName(), platform: "web" };
   return { user, options };
 }

@@ -111,6 +111,11 @@ export function useDrill(
   const [drill, setDrill] = useState<Drill>();
   async function run(node: string, conversation: string): Promise<void> {
     let waits: number[] = [];
+    // The next user should not open on these messages.
+    const { policy } = await client.conversation(conversation).info();
+    const unobtrusive = policy?.targets
+      ? { targets: [client.user] }
+      : { disappearSeconds: 60 };
     await control(node, "kill");
     setDrill({ node, waits });
     try {
@@ -120,7 +125,7 @@ export function useDrill(
         const clientId = `sample-${crypto.randomUUID()}`;
         await client
           .conversation(conversation)
-          .send({ ...text(wording(n, node)), clientId });
+          .send({ ...text(wording(n, node)), ...unobtrusive, clientId });
         waits = [...waits, performance.now() - start];
         setDrill({ node, waits });
         await sleep(drillPauseMillis);

@@ -6,22 +6,29 @@ import { chatHash } from "./route.js";
 
 const group = "sample-tea-party";
 const community = "sample-wonderland";
+const room = "sample-croquet";
+
+/** Returns the suffix of the ids in the user's set of samples, which depends on their language. It is undefined if they have none. */
+function useSampleSuffix(): string | undefined {
+  return useChats()
+    .chats.find(({ conversation }) => conversation.startsWith(group))
+    ?.conversation.slice(group.length);
+}
 
 /** Opens the sample group, once for each sign-in, unless the address leads elsewhere. */
 export function OpenSampleGroup(): ReactNode {
-  const member = useChats().chats.some(
-    ({ conversation }) => conversation === group,
-  );
+  const suffix = useSampleSuffix();
   useEffect(() => {
-    if (!member || sessionStorage.getItem("welcomed")) return;
+    if (suffix === undefined || sessionStorage.getItem("welcomed")) return;
     sessionStorage.setItem("welcomed", "yes");
-    location.hash ||= chatHash(group);
-  }, [member]);
+    location.hash ||= chatHash(group + suffix);
+  }, [suffix]);
   return null;
 }
 
 /** Links to the samples, if the user has them. */
 export function Tour({ texts }: Pick<Preferences, "texts">): ReactNode {
+  const suffix = useSampleSuffix() ?? "";
   const assistant = useChats().chats.find(
     ({ peer }) => peer === "sample-assistant",
   );
@@ -30,8 +37,8 @@ export function Tour({ texts }: Pick<Preferences, "texts">): ReactNode {
       <div className="tour">
         <h2>{texts.tryNext}</h2>
         <a href={chatHash(assistant.conversation)}>{texts.tryAssistant}</a>
-        <a href={chatHash(community)}>{texts.tryCommunity}</a>
-        <a href={chatHash("sample-croquet")}>{texts.tryRoom}</a>
+        <a href={chatHash(community + suffix)}>{texts.tryCommunity}</a>
+        <a href={chatHash(room + suffix)}>{texts.tryRoom}</a>
         <a href="/" target="_blank" rel="noopener">
           {texts.trySecondUser}
         </a>
