@@ -58,3 +58,28 @@ test("the hooks import only React and the client, and use no browser API", async
     /\b(document|window|navigator|crypto|URL|Blob|Intl|Text(En|De)coder|structuredClone|AbortSignal)\b/,
   );
 });
+
+test("the headless entry point has the logic of the components, and needs no DOM", async () => {
+  const headless = await bundle(
+    `export * from "./react/src/headless/index.ts"`,
+    { alias: {}, packages: "external", minify: true },
+  );
+  expect(new Set(headless.match(/(?<=from")[^"]+/g))).toEqual(
+    new Set(["react", "@quorate/client", "@bufbuild/protobuf"]),
+  );
+  // Texts speak of windows and documents too.
+  expect(headless).not.toMatch(
+    /\b(document|window|navigator|crypto|localStorage)[.?]+\w|getComputedStyle|matchMedia|"(div|span|p|small)"|"qr-/,
+  );
+  for (const name of [
+    "previewOf",
+    "groupingOf",
+    "useMessageMenu",
+    "defineMessageType",
+    "useFeatures",
+    "themeOf",
+    "useMessages",
+    "zh",
+  ])
+    expect(headless).toMatch(new RegExp(`as ${name}\\b`));
+});

@@ -1,10 +1,11 @@
 import { useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
+import { hueIndexOf } from "./headless/theme.js";
 import type { AvatarProps } from "./props.js";
 
 /** Returns the class that gives an id its colour. */
 export function hueOf(id: string): string {
-  return `qr-hue-${[...id].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)!) % 997, 0) % 6}`;
+  return `qr-hue-${hueIndexOf(id)}`;
 }
 
 let graphemes: Intl.Segmenter | undefined;

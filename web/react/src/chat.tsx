@@ -6,6 +6,7 @@ import { ConversationView } from "./conversation-view.js";
 import { useFindViews } from "./find/views.js";
 import { Guard } from "./guard.js";
 import { useChatHistory } from "./history.js";
+import { useFeatures } from "./hooks/features.js";
 import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
 import {
@@ -62,6 +63,8 @@ function Layout({
   invite,
 }: ChatProps): ReactNode {
   const { strings, Contacts, AccountSettings } = useConfig();
+  // Each row of the contacts leads to a profile.
+  const { profiles } = useFeatures();
   const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
     id: "",
   });
@@ -128,7 +131,9 @@ function Layout({
             <SidebarViews
               views={views.filter(
                 ({ key }, index) =>
-                  index === 0 || !tabs || tabs.some((tab) => tab === key),
+                  index === 0 ||
+                  ((profiles || key !== "contacts") &&
+                    (!tabs || tabs.some((tab) => tab === key))),
               )}
             />
             <Guard>{footer}</Guard>

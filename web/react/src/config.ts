@@ -6,9 +6,8 @@ import type { DiscoverComponents } from "./discover/props.js";
 import type { FindComponents } from "./find/props.js";
 import type { MediaComponents } from "./media/props.js";
 import type { PeopleComponents } from "./people/props.js";
-import type { Formats } from "./formats.js";
+import type { Kit } from "./headless/settings.js";
 import type { LoadLinkPreview } from "./hooks/compose/link-preview.js";
-import type { AllStrings } from "./locales/en.js";
 import type { CoreComponents } from "./props.js";
 
 /** The components that an app can replace. Each default is exported under the same name. */
@@ -24,10 +23,7 @@ export interface Components
     Partial<PeopleComponents> {}
 
 /** What a `ChatRoot` gives to the components inside it. */
-export interface Config extends Required<Components>, CallSettings {
-  strings: AllStrings;
-  formats: Formats;
-  reactions: readonly string[];
+export interface Config extends Required<Components>, CallSettings, Kit {
   backButton: boolean;
   alerts?: boolean;
   linkPreview?: LoadLinkPreview;
@@ -48,7 +44,4 @@ export function useConfig(): Config {
   return config;
 }
 
-/** Returns the kit's texts in the current language. */
-export function useStrings(): AllStrings {
-  return useConfig().strings;
-}
+export { useStrings } from "./headless/settings.js";

@@ -1,9 +1,10 @@
 import { Kind } from "@quorate/client";
-import { useCallback, useMemo, useState, type ReactNode } from "react";
+import { useCallback, useMemo, useRef, useState, type ReactNode } from "react";
 import { RoomSlot } from "./calls/room-slot.js";
 import { useConfig } from "./config.js";
 import { TopicBarIfAny } from "./find/topic-gate.js";
 import { Guard } from "./guard.js";
+import { useFeatures } from "./hooks/features.js";
 import { useClearUnreadMark } from "./hooks/find/unread-mark.js";
 import { useRights } from "./hooks/people/rights.js";
 import { useClient } from "./hooks/provider.js";
@@ -17,6 +18,7 @@ import {
   type Navigation,
   type SidePanel,
 } from "./navigation.js";
+import { useWasSeen } from "./on-screen.js";
 import { Panel } from "./panel.js";
 import { Search } from "./search.js";
 import { Thread } from "./thread.js";
@@ -58,7 +60,9 @@ function OpenConversation({
   const [handled, setHandled] = useState<MessageTarget>();
   const shown = useReadable(conversation, target);
   const room = useRights(conversation).info?.kind === Kind.ROOM;
-  useClearUnreadMark(conversation);
+  const element = useRef<HTMLDivElement>(null);
+  useClearUnreadMark(useWasSeen(element) ? conversation : "");
+  const { profiles } = useFeatures(conversation);
 
   /** Keeps the lowest `kept` panels, and puts another on them. */
   const stack = (kept: number, panel?: SidePanel) =>
@@ -94,8 +98,13 @@ function OpenConversation({
   const openThread = useStable((id: string) => stack(0, threadPanel(id)));
   const leave = useStable(() => (onBack ? onBack() : stack(0)));
   const navigation = useMemo<Navigation>(
-    () => ({ ...outer, showMessage, openPanel }),
-    [outer, showMessage, openPanel],
+    () => ({
+      ...outer,
+      showMessage,
+      openPanel,
+      openProfile: profiles ? outer.openProfile : undefined,
+    }),
+    [outer, showMessage, openPanel, profiles],
   );
   const searchPanel: SidePanel = {
     key: "search",
@@ -112,6 +121,7 @@ function OpenConversation({
   return (
     <NavigationContext.Provider value={navigation}>
       <div
+        ref={element}
         className="qr-conversation"
         onKeyDown={onEscape(
           panels.length > 0 ? () => stack(panels.length - 1) : onBack,

@@ -1,17 +1,15 @@
 // The public components and helpers that belong to no area.
 export { Avatar } from "./avatar.js";
 export { Chat, type ChatProps } from "./chat.js";
-export { ChatList, ChatRow, type ChatListProps } from "./chat-list.js";
+export { ChatList, type ChatListProps } from "./chat-list.js";
+export { ChatRow } from "./chat-row/row.js";
 export { Composer } from "./composer.js";
-export { useStrings, type Components } from "./config.js";
-export { ConversationHeader } from "./conversation-header.js";
+export type { Components } from "./config.js";
+export { ConversationHeader } from "./header/header.js";
 export {
   ConversationView,
   type ConversationViewProps,
 } from "./conversation-view.js";
-export { denialText, errorText } from "./error-text.js";
-export { en, type Strings } from "./locales/en.js";
-export { zh } from "./locales/zh.js";
 export { Attachment } from "./message/attachment.js";
 export { MessageContent } from "./message/content.js";
 export { Markdown } from "./message/markdown.js";

@@ -16,9 +16,12 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
-/** Returns a valid language tag. It reads POSIX names such as "zh_CN.UTF-8", and falls back on the language alone, and then on the browser's. */
-export function usableLocale(wanted = ""): string {
-  for (const name of [wanted, navigator.language]) {
+/** Returns a valid language tag. It reads POSIX names such as "zh_CN.UTF-8", and falls back on the language alone, and then on the device's. */
+export function usableLocale(
+  wanted = "",
+  device = new Intl.DateTimeFormat().resolvedOptions().locale,
+): string {
+  for (const name of [wanted, device]) {
     const tag = String(name)
       .replace(/[.@].*/, "")
       .replaceAll("_", "-");
@@ -63,7 +66,9 @@ export class Formats {
   /** "today", "yesterday", or the date. */
   day(millis: Millis): string {
     const days = dayOf(millis) - this.today;
-    if (days !== 0 && days !== -1) return this.format("date", millis);
+    // Hermes lacks RelativeTimeFormat unless the app has added it.
+    if ((days !== 0 && days !== -1) || !Intl.RelativeTimeFormat)
+      return this.format("date", millis);
     this.#relative ??= new Intl.RelativeTimeFormat(this.locale, {
       numeric: "auto",
     });

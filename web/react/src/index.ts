@@ -2,8 +2,9 @@
 
 // Only `export *` belongs here. When an app imports a name through a named re-export, esbuild puts
 // everything that this file exports and an on-demand screen uses into the first load.
-export * from "./hooks/index.js";
+export * from "./headless/index.js";
 export * from "./core.js";
+export * from "./parts.js";
 export * from "./actions/components.js";
 export type * from "./actions/props.js";
 export * from "./calls/components.js";

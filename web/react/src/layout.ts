@@ -39,3 +39,8 @@ export function showModal(dialog: HTMLDialogElement): () => void {
 export function isTouchScreen(): boolean {
   return hasLayout() && matchMedia("(pointer: coarse)").matches;
 }
+
+/** Reports whether the page can record: browsers allow it only over HTTPS and on localhost. */
+export function canRecord(): boolean {
+  return typeof MediaRecorder !== "undefined" && !!navigator.mediaDevices;
+}

@@ -6,7 +6,7 @@ import { useConnection } from "./hooks/connection.js";
 import { hasLayout } from "./layout.js";
 import type * as screens from "./screens.js";
 
-type Screens = Omit<typeof screens, "scalePhoto">;
+type Screens = Omit<typeof screens, "scalePhoto" | "EmojiPicker">;
 
 /** Loads the chunk with the rarely used screens. */
 export const loadScreens = (): Promise<typeof screens> =>
@@ -32,8 +32,7 @@ export function usePrefetch(): void {
     if (!connected || connection?.saveData || !hasLayout()) return;
     const prefetch = () =>
       loadScreens()
-        .then(() => import("./media/gallery.js"))
-        .then(() => import("./compose/emoji-picker.js"))
+        .then(() => import("./compose/emoji-search.js"))
         .catch(() => {}); // a screen reports the failure when it is opened
     const timer = setTimeout(() => void prefetch(), prefetchMillis);
     return () => clearTimeout(timer);

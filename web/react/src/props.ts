@@ -4,8 +4,9 @@ import type {
   Message,
   Receipt,
   TimelineTarget,
+  Unsent,
 } from "@quorate/client";
-import type { ComponentType } from "react";
+import type { ComponentType, ReactNode } from "react";
 
 /** The components that every messenger shows. */
 export interface CoreComponents {
@@ -18,6 +19,13 @@ export interface CoreComponents {
   MessageContent: ComponentType<MessageContentProps>;
   MessageView: ComponentType<MessageViewProps>;
   NewChat: ComponentType<NewChatProps>;
+}
+
+/** What a frame takes besides the props of the component that it is the outside of. */
+export interface FrameProps {
+  className?: string;
+  /** The kit's parts and the app's own elements. */
+  children?: ReactNode;
 }
 
 /** The props of `Attachment`. */
@@ -53,6 +61,8 @@ export interface ComposerProps {
   thread?: string;
   /** Takes the focus, except on touch screens, where the keyboard would cover the messages. */
   autoFocus?: boolean;
+  /** Further buttons, after the text field. */
+  children?: ReactNode;
 }
 
 /** The props of `ConversationHeader`. A button is shown only if it has a handler. */
@@ -61,6 +71,8 @@ export interface ConversationHeaderProps {
   onBack?: () => void;
   onSearch?: () => void;
   onMembers?: () => void;
+  /** Further buttons, after the title. */
+  children?: ReactNode;
 }
 
 /** The props of `Markdown`. */
@@ -80,6 +92,8 @@ export interface MessageContentProps {
 export interface MessageViewProps {
   conversation: string;
   message: Message;
+  /** Set while it is in the outbox. `message` then has no `id` and no `seq`. */
+  unsent?: Unsent;
   /** The message that this one replies to, if it is loaded. */
   quoted?: Message;
   /** How many have read it, if it is the user's own. */

@@ -1,25 +1,27 @@
 import {
-  useContext,
   useEffect,
   useMemo,
   useState,
   useSyncExternalStore,
+  type CSSProperties,
   type ReactNode,
 } from "react";
 import * as actions from "./actions/components.js";
 import { AlertHost } from "./alerts/host.js";
 import { isAway, onAwayChange } from "./attention.js";
 import * as callParts from "./calls/components.js";
+import { ChatRow } from "./chat-row/row.js";
 import * as compose from "./compose/components.js";
 import * as discover from "./discover/components.js";
 import * as find from "./find/components.js";
+import { KitProvider, useKit, type KitOptions } from "./headless/settings.js";
+import type { Brand } from "./headless/theme.js";
 import { isTouchScreen } from "./layout.js";
 import * as media from "./media/components.js";
 import * as people from "./people/components.js";
 import { Avatar } from "./avatar.js";
 import { CallHost } from "./calls/host.js";
 import type { CallSettings } from "./calls/props.js";
-import { ChatRow } from "./chat-list.js";
 import { Composer } from "./composer.js";
 import {
   ConfigContext,
@@ -28,18 +30,14 @@ import {
   type Components,
   type Config,
 } from "./config.js";
-import { ConversationHeader } from "./conversation-header.js";
+import { ConversationHeader } from "./header/header.js";
 import { errorText } from "./error-text.js";
-import { Formats, usableLocale } from "./formats.js";
 import { Guard } from "./guard.js";
 import type { LoadLinkPreview } from "./hooks/compose/link-preview.js";
 import { useConnection } from "./hooks/connection.js";
-import { LocaleContext, useSession } from "./hooks/provider.js";
+import { useSession } from "./hooks/provider.js";
 import { isSignedOut } from "./hooks/session.js";
 import { IconButton } from "./icon.js";
-import { en, type Strings } from "./locales/en.js";
-import { withDefaults } from "./locales/translation.js";
-import { zh } from "./locales/zh.js";
 import { refuseDrop } from "./media/drop.js";
 import { MediaProvider } from "./media/host.js";
 import { Attachment } from "./message/attachment.js";
@@ -49,20 +47,17 @@ import { MessageView } from "./message/view.js";
 import { NewChat } from "./new-chat.js";
 import { usePrefetch } from "./on-demand.js";
 import { Profiles } from "./people/profiles.js";
-import { useToday } from "./today.js";
 
 /** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
-export interface ChatRootProps extends CallSettings {
+export interface ChatRootProps extends CallSettings, KitOptions {
   /** Default: the system's. */
   theme?: "light" | "dark";
   /** The direction of the layout. Default: the page's. Each message has the direction of its own text. */
   dir?: "ltr" | "rtl";
-  /** Replaces some or all texts. */
-  strings?: Partial<Strings>;
+  /** The app's colour, font and radius. The CSS variables change the rest. */
+  brand?: Brand;
   /** Replaces parts of the interface. */
   components?: Partial<Components>;
-  /** The emoji in the reaction picker. */
-  reactions?: readonly string[];
   /**
    * Returns where to load an avatar or attachment whose URL a user has chosen, or undefined to not load it.
    * By default none is loaded, because its host would learn who reads it. Uploaded files do not need this.
@@ -111,7 +106,6 @@ const defaults: Required<Components> = {
   MessageView,
   NewChat,
 };
-const defaultReactions = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
 /** A failover is over before the banner would move the page. */
 const bannerDelayMillis = 2000;
 const redialMillis = 20_000;
@@ -132,12 +126,32 @@ export function ChatRoot({ children, ...props }: ChatRootProps): ReactNode {
 }
 
 /** What `ChatRoot` and `Chat` share. */
-export function Root({
+export function Root(props: ChatRootProps): ReactNode {
+  return (
+    <KitProvider
+      {...props}
+      deviceLocale={navigator.language}
+      onWake={onAwayChange}
+    >
+      <RootElement {...props} />
+    </KitProvider>
+  );
+}
+
+function variablesOf({ color, font, radius, solid }: Brand): CSSProperties {
+  return {
+    "--qr-accent": color,
+    "--qr-own-bubble": solid ? "var(--qr-accent)" : undefined,
+    "--qr-font": font,
+    "--qr-radius": radius === undefined ? undefined : `${radius}px`,
+  } as CSSProperties;
+}
+
+function RootElement({
   theme,
   dir,
-  strings,
+  brand,
   components,
-  reactions = defaultReactions,
   mediaUrl,
   inviteUrl,
   uploadAvatar,
@@ -150,18 +164,12 @@ export function Root({
   className = "",
   children,
 }: ChatRootProps): ReactNode {
-  const wanted = useContext(LocaleContext);
-  const locale = useMemo(() => usableLocale(wanted), [wanted]);
-  const chinese = /^zh\b/i.test(locale);
-  const today = useToday();
-  const formats = useMemo(() => new Formats(locale, today), [locale, today]);
+  const kit = useKit();
   const config = useMemo<Config>(
     () => ({
       ...defaults,
       ...components,
-      strings: withDefaults(strings, chinese ? zh : en),
-      formats,
-      reactions,
+      ...kit,
       alerts,
       backButton,
       mediaUrl,
@@ -173,10 +181,7 @@ export function Root({
     }),
     [
       components,
-      chinese,
-      strings,
-      formats,
-      reactions,
+      kit,
       alerts,
       backButton,
       mediaUrl,
@@ -196,7 +201,8 @@ export function Root({
         className={`qr-root ${className}`}
         data-theme={theme}
         dir={dir}
-        lang={chinese || strings ? locale : "en"}
+        lang={kit.language}
+        style={brand && variablesOf(brand)}
         onDragOver={refuseDrop}
         onDrop={refuseDrop}
       >

@@ -2,6 +2,7 @@ import type { TimelineTarget } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "./config.js";
 import { Guard } from "./guard.js";
+import { useFeatures } from "./hooks/features.js";
 import { useFollowThread, useThread } from "./hooks/find/threads.js";
 import { useMessage } from "./hooks/index.js";
 import { useRights } from "./hooks/people/rights.js";
@@ -25,6 +26,7 @@ export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
   const state = useThread(conversation, thread);
   const follow = useFollowThread();
   const member = !!useRights(conversation).member;
+  const { threads } = useFeatures(conversation);
   return (
     <div className="qr-column">
       {(root ?? state?.rootUnavailable) && (
@@ -38,7 +40,7 @@ export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
               <span className="qr-preview">{strings.rootUnavailable}</span>
             )}
             {root && <small>{formats.recent(root.timestampMillis)}</small>}
-            {state && member && (
+            {threads && state && member && (
               <button
                 type="button"
                 className="qr-button qr-follow"
@@ -63,7 +65,9 @@ export function Thread({ conversation, thread, at }: ThreadProps): ReactNode {
         <MessageList conversation={conversation} thread={thread} at={at} />
       </Guard>
       <Guard>
-        <Composer key={thread} conversation={conversation} thread={thread} />
+        {threads && (
+          <Composer key={thread} conversation={conversation} thread={thread} />
+        )}
       </Guard>
     </div>
   );

@@ -20,11 +20,6 @@ const types = [
   "audio/mp4",
 ];
 
-/** Reports whether the page can record: browsers allow it only over HTTPS and on localhost. */
-export function canRecord(): boolean {
-  return typeof MediaRecorder !== "undefined" && !!navigator.mediaDevices;
-}
-
 const release = (stream: MediaStream) =>
   stream.getTracks().forEach((track) => track.stop());
 

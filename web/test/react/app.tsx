@@ -10,6 +10,7 @@ import {
 } from "@quorate/react";
 import React, { StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
+import { CustomChat, type Custom } from "./custom-app.js";
 import { ChatWithSetup, type Setup } from "./find-app.js";
 
 /** What the page shows. */
@@ -22,6 +23,8 @@ export interface View {
   calls?: boolean;
   /** Shows `Chat` as this says, and ignores `conversation`. */
   setup?: Setup;
+  /** Shows `Chat` with the changes of an app. */
+  custom?: Custom;
   previews?: boolean;
   /** Shows only a message list, with this page size. */
   pageSize?: number;
@@ -94,6 +97,7 @@ function App({
   dir,
   calls,
   setup,
+  custom,
   previews,
   pageSize,
   database = user,
@@ -110,7 +114,9 @@ function App({
       store={store}
       locale={locale}
     >
-      {setup ? (
+      {custom ? (
+        <CustomChat {...custom} conversation={conversation} />
+      ) : setup ? (
         <ChatWithSetup {...setup} />
       ) : pageSize ? (
         <ChatRoot>

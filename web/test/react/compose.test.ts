@@ -165,7 +165,7 @@ describe.runIf(hasChromium)("writing", () => {
     await page.waitForFunction(() =>
       performance
         .getEntriesByType("resource")
-        .some(({ name }) => name.includes("emoji-picker")),
+        .some(({ name }) => name.includes("emoji-search")),
     );
     await page.context().setOffline(true);
     onTestFinished(() => page.context().setOffline(false));
@@ -620,6 +620,7 @@ describe.runIf(hasChromium)("writing", () => {
     await page.getByLabel("My next message").selectOption({ label: "1 hour" });
     await look("disappearing");
     await button("Save").click();
+    await page.getByRole("dialog").waitFor({ state: "detached" });
     await state().toEqual(["This message disappears after 1 hour"]);
     await send("4711");
     await state().toEqual(["Messages disappear after 1 day"]);

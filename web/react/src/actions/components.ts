@@ -3,7 +3,9 @@ import { screen } from "../on-demand.js";
 
 export { Notices } from "./notices.js";
 export { PinnedBar } from "./pinned-bar.js";
-export { SelectionBar } from "./selection-bar.js";
+
+/** The actions on the selected messages. */
+export const SelectionBar = /* @__PURE__ */ screen("SelectionBar");
 
 /** A dialog that forwards messages to the chats that the user chooses. */
 export const ForwardDialog = /* @__PURE__ */ screen("ForwardDialog");

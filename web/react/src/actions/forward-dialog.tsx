@@ -1,11 +1,11 @@
 import type { Message } from "@quorate/client";
 import { useEffect, useRef, useState, type ReactNode } from "react";
-import { titleOf } from "../chat-list.js";
 import { useConfig, useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
 import { errorText } from "../error-text.js";
+import { titleOf } from "../headless/chats.js";
+import { canForward } from "../hooks/actions/allowed.js";
 import {
-  canForward,
   useForward,
   type ForwardFailure,
   type ForwardProgress,

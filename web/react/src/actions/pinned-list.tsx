@@ -2,10 +2,11 @@ import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { usePreview } from "../headless/preview.js";
+import { useFeatures } from "../hooks/features.js";
 import { useMessageActions } from "../hooks/message-actions.js";
 import { useRights } from "../hooks/people/rights.js";
 import { IconButton } from "../icon.js";
-import { usePreview } from "../message/preview.js";
 import { SenderName } from "../message/sender.js";
 import { useNavigation } from "../navigation.js";
 import type { PinnedListProps } from "./props.js";
@@ -32,7 +33,8 @@ function PinnedRow({
   const { strings, formats } = useConfig();
   const { showMessage } = useNavigation();
   const { togglePin } = useMessageActions(conversation, message);
-  const mayUnpin = useRights(conversation).may("pin");
+  const { pins } = useFeatures(conversation);
+  const mayUnpin = useRights(conversation).may("pin") && pins;
   const { text: preview, dir } = usePreview(message);
   return (
     <li>

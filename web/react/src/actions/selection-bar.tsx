@@ -3,9 +3,10 @@ import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm } from "../dialog.js";
 import { useCloseOnBack } from "../history.js";
-import { canForward } from "../hooks/actions/forward.js";
+import { canForward } from "../hooks/actions/allowed.js";
 import { maxSelected, useHideMessages } from "../hooks/actions/selection.js";
 import { isAnnouncements } from "../hooks/announcements.js";
+import { useFeatures } from "../hooks/features.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useUser } from "../hooks/provider.js";
 import { IconButton } from "../icon.js";
@@ -21,6 +22,7 @@ export function SelectionBar({
   const user = useUser();
   const hide = useHideMessages(conversation);
   const room = useRights(conversation).info?.kind === Kind.ROOM;
+  const on = useFeatures(conversation);
   const [open, setOpen] = useState<"forward" | "hide">();
   const close = () => setOpen(undefined);
   useCloseOnBack(onDone);
@@ -31,7 +33,7 @@ export function SelectionBar({
       <b role="status">
         {strings.selectionCount(length, length >= maxSelected)}
       </b>
-      {!room && !isAnnouncements(conversation) && (
+      {on.deleteForMe && !room && !isAnnouncements(conversation) && (
         <IconButton
           icon="trash"
           label={strings.deleteForMe}
@@ -39,14 +41,16 @@ export function SelectionBar({
           onClick={() => setOpen("hide")}
         />
       )}
-      <button
-        type="button"
-        className="qr-button qr-primary"
-        disabled={!messages.some((message) => canForward(message, user))}
-        onClick={() => setOpen("forward")}
-      >
-        {strings.forward}
-      </button>
+      {on.forward && (
+        <button
+          type="button"
+          className="qr-button qr-primary"
+          disabled={!messages.some((message) => canForward(message, user))}
+          onClick={() => setOpen("forward")}
+        >
+          {strings.forward}
+        </button>
+      )}
       {open === "forward" && (
         <ForwardDialog
           conversation={conversation}

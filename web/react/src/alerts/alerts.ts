@@ -1,11 +1,11 @@
 import { communityOf, type Message } from "@quorate/client";
 import { useEffect, useState } from "react";
 import { isAway, onAwayChange } from "../attention.js";
-import { titleOf } from "../chat-list.js";
-import { useStrings } from "../config.js";
+import { titleOf } from "../headless/chats.js";
+import { previewOf } from "../headless/preview.js";
+import { useKit } from "../headless/settings.js";
 import { useSession } from "../hooks/provider.js";
 import { useStable } from "../hooks/resource.js";
-import { previewOf } from "../message/preview.js";
 import { useNavigation } from "../navigation.js";
 import { chime } from "./chime.js";
 import { alertsKey, type AlertChoices } from "./host.js";
@@ -35,7 +35,8 @@ function claim(name: string): Promise<boolean> {
 /** Sounds and notifies for the messages that the cluster would push, unless the user is looking at their chat. */
 export function Alerts(): null {
   const { client, user, chats, records, openLists, report } = useSession();
-  const strings = useStrings();
+  const kit = useKit();
+  const { strings } = kit;
   const { openChat } = useNavigation();
   /** The latest notification of each conversation. */
   const [shown] = useState(() => new Map<string, Notification | undefined>());
@@ -46,7 +47,7 @@ export function Alerts(): null {
     // The system may keep a notification for longer than the message lives.
     const text = message.disappearsMillis
       ? strings.disappearing
-      : previewOf(message, strings, 200, user);
+      : previewOf(message, { ...kit, user, maxLength: 200 });
     const body = chat && !chat.peer && name ? `${name}: ${text}` : text;
     shown.get(conversation)?.close();
     shown.set(

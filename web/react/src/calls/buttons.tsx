@@ -2,6 +2,7 @@ import { Preset } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { useStartCall } from "../hooks/calls/calls.js";
+import { useFeatures } from "../hooks/features.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { IconButton } from "../icon.js";
@@ -11,16 +12,17 @@ import type { CallButtonsProps } from "./props.js";
 export function useCallKind(
   conversation: string,
 ): "direct" | "group" | undefined {
-  const offered = useOffersCalls();
+  const offered = useOffersCalls(conversation);
   const rights = useRights(offered ? conversation : "");
   if (!offered || !rights.may("call")) return undefined;
   if (rights.info?.policy?.preset !== Preset.PAIR) return "group";
   return rights.info.memberCount > 1 ? "direct" : undefined;
 }
 
-function useOffersCalls(): boolean {
+function useOffersCalls(conversation: string): boolean {
   const { calls, callMedia } = useConfig();
-  return calls ?? !!callMedia;
+  const offered = calls ?? !!callMedia;
+  return useFeatures(offered ? conversation : "").calls && offered;
 }
 
 /** Starts a voice or a video call. In a group it first asks whom to call. It is empty where the user may not call. */
@@ -31,7 +33,7 @@ export function CallButtons({
 }: CallButtonsProps): ReactNode {
   const { strings, CallPicker } = useConfig();
   const { client, user: self, report } = useSession();
-  const offered = useOffersCalls();
+  const offered = useOffersCalls(conversation);
   const kind = useCallKind(conversation);
   const start = useStartCall();
   const [picking, setPicking] = useState(false);

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { flushSync } from "react-dom";
-import { isMuted, titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { isMuted, titleOf } from "../headless/chats.js";
 import { useCalls } from "../hooks/calls/calls.js";
 import { useChatFields } from "../hooks/chats.js";
 import { usePerson } from "../hooks/people.js";

@@ -1,9 +1,9 @@
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
+import { callSummary, hasMissed } from "../headless/preview.js";
 import { useStartCall } from "../hooks/calls/calls.js";
 import { useUser } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
-import { callSummary, hasMissed } from "../message/preview.js";
 import { useCallKind } from "./buttons.js";
 import type { CallRecordProps } from "./props.js";
 

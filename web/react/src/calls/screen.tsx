@@ -1,7 +1,7 @@
 import { useEffect, useReducer, useRef, useState, type ReactNode } from "react";
-import { titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { duration } from "../formats.js";
+import { titleOf } from "../headless/chats.js";
 import { useCloseOnBack } from "../history.js";
 import type { CurrentCall } from "../hooks/calls/active-call.js";
 import { useCalls } from "../hooks/calls/calls.js";

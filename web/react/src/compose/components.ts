@@ -1,10 +1,17 @@
 // The defaults of the replaceable components for writing a message.
-import { onDemand, screen } from "../on-demand.js";
+import { createElement } from "react";
+import { loadScreens, onDemand, screen } from "../on-demand.js";
+import type { EmojiPickerProps } from "./props.js";
 
 /** Lets the user find and choose an emoji. Its code and data are loaded on demand. */
-export const EmojiPicker = /* @__PURE__ */ onDemand(
-  async () => (await import("./emoji-picker.js")).EmojiPicker,
-);
+export const EmojiPicker = /* @__PURE__ */ onDemand(async () => {
+  const [screens, data] = await Promise.all([
+    loadScreens(),
+    import("./emoji-search.js"),
+  ]);
+  return (props: EmojiPickerProps) =>
+    createElement(screens.EmojiPicker, { ...props, data });
+});
 
 /** Sets the lifetime of a conversation's new messages, or of the user's next one. */
 export const DisappearingDialog = /* @__PURE__ */ screen("DisappearingDialog");

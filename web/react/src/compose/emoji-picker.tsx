@@ -14,26 +14,23 @@ import { LocaleContext } from "../hooks/provider.js";
 import { useStable } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
 import { isComposing } from "../keyboard.js";
-import {
-  byPlain,
-  groups,
-  searchEmoji,
-  withTone,
-  type Emoji,
-} from "./emoji-search.js";
+import type * as Data from "./emoji-search.js";
 import type { EmojiPickerProps } from "./props.js";
+import { withTone } from "./skin-tone.js";
 
 /** As in the style sheet. */
 const columns = 8;
 const groupIcons = ["😀", "👋", "🐻", "🍎", "🚗", "⚽", "💡", "🔣", "🏁"];
-const hand = byPlain.get("✋")!;
 
-/** Lets the user find and choose an emoji. */
+/** Lets the user find and choose an emoji. The names are a chunk of their own, which it gets as `data`. */
 export function EmojiPicker({
   anchor,
   onPick,
   onClose,
-}: EmojiPickerProps): ReactNode {
+  data,
+}: EmojiPickerProps & { data: typeof Data }): ReactNode {
+  const { byPlain, groups, searchEmoji } = data;
+  const hand = byPlain.get("✋")!;
   const strings = useStrings();
   const { recent, tone, setTone, remember } = useEmojiPreferences();
   const [query, setQuery] = useState("");
@@ -46,9 +43,9 @@ export function EmojiPicker({
       searching
         ? searchEmoji(query)
         : recent.flatMap((plain) => byPlain.get(plain) ?? []),
-    [searching, query, recent],
+    [searching, query, recent, byPlain, searchEmoji],
   );
-  const pick = useStable((emoji: Emoji) => {
+  const pick = useStable((emoji: Data.Emoji) => {
     remember(emoji.plain);
     onPick(withTone(emoji, tone));
     onClose();
@@ -180,9 +177,9 @@ const Section = memo(function Section({
   onPick,
 }: {
   title: string;
-  emojis: readonly Emoji[];
+  emojis: readonly Data.Emoji[];
   tone: number;
-  onPick: (emoji: Emoji) => void;
+  onPick: (emoji: Data.Emoji) => void;
 }): ReactNode {
   const locale = useContext(LocaleContext) ?? navigator.language;
   const language = /^zh\b/i.test(locale) ? "zh" : "en";
@@ -240,5 +237,3 @@ function neighbour(button: HTMLElement, key: string): HTMLElement | undefined {
     ? (own[at + 1] ?? after[0])
     : (own[at - 1] ?? before.at(-1));
 }
-
-export { emojiSuggester } from "./emoji-search.js";

@@ -1,6 +1,7 @@
 import type { LocalRecords } from "../hooks/local-records.js";
 import type { EmojiSuggestion } from "./emoji-suggestions.js";
 import { emojiGroups } from "./gen/emoji.js";
+import { withTone } from "./skin-tone.js";
 
 /** An emoji with its names. */
 export interface Emoji {
@@ -39,13 +40,6 @@ const all = groups.flat();
 /** The emoji by their plain form. */
 export const byPlain = new Map(all.map((emoji) => [emoji.plain, emoji]));
 
-/** Returns an emoji in a skin tone from 1 (light) to 5 (dark). 0 is yellow. */
-export function withTone({ plain, light }: Emoji, tone: number): string {
-  return tone && light
-    ? light.replace(/\u{1f3fb}/gu, String.fromCodePoint(0x1f3fa + tone))
-    : plain;
-}
-
 /** Returns the emoji that match all words of a query: exact shortcodes and names first, then whole words, then the rest. */
 export function searchEmoji(query: string): Emoji[] {
   const terms = query
@@ -74,16 +68,28 @@ export function searchEmoji(query: string): Emoji[] {
 
 const maxSuggestions = 12;
 
-/** Returns a function that finds the best emoji for a word, named in that word's language. */
-export async function emojiSuggester(
-  records: LocalRecords,
-): Promise<(query: string) => EmojiSuggestion[]> {
+/** Finds emoji in the user's skin tone. */
+export interface EmojiFinder {
+  /** Returns the best emoji for a word, named in that word's language. */
+  suggest: (query: string) => EmojiSuggestion[];
+  /** Returns the emoji that has exactly this shortcode. */
+  byCode: (code: string) => string | undefined;
+}
+
+/** Reads the user's skin tone, and returns a finder for it. */
+export async function emojiFinder(records: LocalRecords): Promise<EmojiFinder> {
   const { tone = 0 } = (await records.get<{ tone: number }>("emoji")) ?? {};
-  return (query) =>
-    searchEmoji(query)
-      .slice(0, maxSuggestions)
-      .map((one) => ({
-        emoji: withTone(one, tone),
-        name: /^[!-~]/.test(query) ? one.en : one.zh,
-      }));
+  return {
+    suggest: (query) =>
+      searchEmoji(query)
+        .slice(0, maxSuggestions)
+        .map((one) => ({
+          emoji: withTone(one, tone),
+          name: /^[!-~]/.test(query) ? one.en : one.zh,
+        })),
+    byCode(code) {
+      const found = all.find(({ codes }) => codes.includes(code));
+      return found && withTone(found, tone);
+    },
+  };
 }

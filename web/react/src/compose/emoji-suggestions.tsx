@@ -1,9 +1,8 @@
-import { useCallback, useState, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { withoutCode } from "../hooks/compose/mention-text.js";
-import { useSession } from "../hooks/provider.js";
-import { useRequest } from "../hooks/resource.js";
 import { SuggestionList } from "./mention-picker.js";
+import { useEmojiFinder } from "./shortcodes.js";
 
 /** An emoji in the user's skin tone, with its name. */
 export interface EmojiSuggestion {
@@ -20,25 +19,15 @@ export function useEmojiSuggestions(
   caret: number,
   replace: (start: number, end: number, inserted: string) => void,
 ) {
-  const { records } = useSession();
   const match = shortcode.exec(withoutCode(text).slice(0, caret));
   const start = match?.index;
   const [dismissed, setDismissed] = useState<number>();
   if (dismissed !== undefined && dismissed !== start) setDismissed(undefined);
   const query = dismissed === start ? undefined : match?.[1];
-  const open = !!query;
-  const { value: suggest } = useRequest(
-    useCallback(
-      () =>
-        open
-          ? import("./emoji-picker.js").then(({ emojiSuggester }) =>
-              emojiSuggester(records),
-            )
-          : undefined,
-      [open, records],
-    ),
-  );
-  const suggestions = query && suggest ? suggest(query) : [];
+  const { finder } = useEmojiFinder(!!query);
+  // A complete shortcode needs no choice, so Enter sends it.
+  const complete = query && match![0].endsWith(":") && finder?.byCode(query);
+  const suggestions = query && finder && !complete ? finder.suggest(query) : [];
   const [moved, setMoved] = useState({ query, index: 0 });
   if (moved.query !== query) setMoved({ query, index: 0 });
   const { length } = suggestions;

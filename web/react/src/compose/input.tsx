@@ -22,13 +22,16 @@ export function Input({
   composer,
   label,
   field,
+  withEmoji,
   onFiles,
   onEditLast,
 }: {
   composer: ComposerState;
   label: string;
   field: RefObject<HTMLTextAreaElement | null>;
-  onFiles: (files: File[]) => void;
+  withEmoji: boolean;
+  /** Without it, a paste is always text. */
+  onFiles?: (files: File[]) => void;
   onEditLast: () => void;
 }): ReactNode {
   const { strings, EmojiPicker, MentionPicker } = useConfig();
@@ -59,7 +62,7 @@ export function Input({
     strings.mentionAllLabel,
     replace,
   );
-  const emoji = useEmojiSuggestions(text, caret, replace);
+  const emoji = useEmojiSuggestions(text, withEmoji ? caret : 0, replace);
   const picker = [mentions, emoji].find((one) => one.suggestions.length > 0);
   useLayoutEffect(() => fitHeight(field.current), [field, text]);
   // The field is inert until the emoji dialog has closed, and React drops an input event while it commits.
@@ -78,7 +81,7 @@ export function Input({
     queueMicrotask(() => insert(picked.current.splice(0).join("")));
   }, [field, emojiButton, insert]);
   useTypingAnywhere(field, (data) =>
-    meansFiles(data)
+    onFiles && meansFiles(data)
       ? onFiles([...data.files])
       : insert(data.getData("text/plain")),
   );
@@ -124,7 +127,7 @@ export function Input({
         onKeyDown={onKeyDown}
         onPaste={(event) => {
           const { clipboardData: data } = event;
-          if (!meansFiles(data)) return;
+          if (!onFiles || !meansFiles(data)) return;
           event.preventDefault();
           onFiles([...data.files]);
         }}
@@ -138,13 +141,15 @@ export function Input({
         />
       )}
       {picker === emoji && <EmojiSuggestions id={id} {...emoji} />}
-      <IconButton
-        icon="react"
-        label={strings.emoji}
-        aria-haspopup="dialog"
-        aria-expanded={!!emojiButton}
-        onClick={({ currentTarget }) => setEmojiButton(currentTarget)}
-      />
+      {withEmoji && (
+        <IconButton
+          icon="react"
+          label={strings.emoji}
+          aria-haspopup="dialog"
+          aria-expanded={!!emojiButton}
+          onClick={({ currentTarget }) => setEmojiButton(currentTarget)}
+        />
+      )}
       {emojiButton && (
         <EmojiPicker
           anchor={emojiButton}

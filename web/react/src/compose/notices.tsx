@@ -2,6 +2,7 @@ import type { Message } from "@quorate/client";
 import { useEffect, useReducer, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { denialText, errorText } from "../error-text.js";
+import { useAuthor } from "../headless/sender.js";
 import { accountOf } from "../hooks/announcements.js";
 import { useChat } from "../hooks/chats.js";
 import { useDisappearing } from "../hooks/compose/disappearing.js";
@@ -10,13 +11,13 @@ import { useLinkPreview } from "../hooks/compose/link-preview.js";
 import { useScheduled } from "../hooks/compose/scheduled.js";
 import type { ComposerState } from "../hooks/composer.js";
 import { useConnection } from "../hooks/connection.js";
+import { useFeatures } from "../hooks/features.js";
 import { useContactActions } from "../hooks/people/contact.js";
 import { useRights, type Denial } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { Icon, IconButton } from "../icon.js";
 import { findLinks } from "../message/links.js";
 import { PreviewText } from "../message/preview.js";
-import { useAuthor } from "../message/sender.js";
 
 interface Place {
   conversation: string;
@@ -31,6 +32,7 @@ export function Notices({
 }: Place & { composer: ComposerState }): ReactNode {
   const { strings, linkPreview, LinkPreviewCard } = useConfig();
   const { text, editing, replyTo, excess } = composer;
+  const { files } = useFeatures(conversation);
   const url =
     linkPreview && excess === 0
       ? findLinks(text).find(({ href }) => /^http/i.test(href))?.href
@@ -63,7 +65,7 @@ export function Notices({
           <span className="qr-row-body qr-danger" role="alert">
             {strings.tooLong(excess)}
           </span>
-          {!editing && !composer.denial && (
+          {files && !editing && !composer.denial && (
             <button type="button" className="qr-button" onClick={sendAsFile}>
               {strings.sendAsFile}
             </button>
@@ -153,6 +155,7 @@ export function Status({
   const strings = useStrings();
   const { scheduled } = useScheduled(conversation, thread);
   const { chatSeconds, nextSeconds } = useDisappearing(conversation, thread);
+  const { disappearing } = useFeatures(conversation);
   const failed = scheduled.filter(({ failure }) => failure).length;
   const seconds = nextSeconds || chatSeconds;
   return (
@@ -174,6 +177,7 @@ export function Status({
         <button
           type="button"
           className="qr-chip"
+          disabled={!disappearing}
           onClick={() => onOpen("DisappearingDialog")}
         >
           <Icon name="hourglass" />

@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog } from "../dialog.js";
 import { errorText } from "../error-text.js";
+import { previewOf } from "../headless/preview.js";
 import {
   useScheduled,
   type ScheduledMessages,
@@ -11,7 +12,6 @@ import { useDraft } from "../hooks/composer.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { sourceOf } from "../hooks/text.js";
-import { previewOf } from "../message/preview.js";
 import type { ComposerDialogProps } from "./props.js";
 import { useRequestState } from "./request-state.js";
 import { ScheduleForm } from "./schedule-form.js";
@@ -60,7 +60,8 @@ function Row({
   one: Scheduled;
   list: ScheduledMessages;
 }): ReactNode {
-  const { strings, formats } = useConfig();
+  const kit = useConfig();
+  const { strings, formats } = kit;
   const { drafts } = useSession();
   const maySpeak = useRights(conversation).may("speak");
   const { ready, run, problem } = useRequestState();
@@ -128,15 +129,15 @@ function Row({
     ...files.map((file) =>
       file.what.case === "custom"
         ? ""
-        : previewOf({ ...message, elements: [file] }, strings),
+        : previewOf({ ...message, elements: [file] }, kit),
     ),
   ];
   return (
     <li>
       <small>{notes.filter(Boolean).join(" · ")}</small>
-      {(original || files.length === 0) && (
+      {(original || files.every(({ what }) => what.case === "custom")) && (
         <p className="qr-text" dir="auto">
-          {previewOf(message, strings, Infinity)}
+          {previewOf(message, { ...kit, maxLength: Infinity })}
         </p>
       )}
       {failure && (

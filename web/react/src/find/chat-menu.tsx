@@ -1,8 +1,11 @@
 import { useState, type MouseEvent, type ReactNode } from "react";
-import { titleOf } from "../chat-list.js";
+import { ActionItems } from "../action-items.js";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog, MenuItem } from "../dialog.js";
+import { useAppActions } from "../headless/app-actions.js";
+import { titleOf } from "../headless/chats.js";
 import { isAnnouncements } from "../hooks/announcements.js";
+import { useFeatures } from "../hooks/features.js";
 import { useChatActions } from "../hooks/find/chat-actions.js";
 import { isMarkedUnread } from "../hooks/find/unread-mark.js";
 import type { ChatMenuProps } from "./props.js";
@@ -20,6 +23,8 @@ export function ChatMenu({
 }: ChatMenuProps): ReactNode {
   const { strings, FolderEditor, NotificationDialog } = useConfig();
   const actions = useChatActions(chat.conversation);
+  const on = useFeatures(chat.conversation);
+  const added = useAppActions(chat.conversation, "chat");
   const [next, setNext] = useState<"notify" | "folders" | "clear" | "delete">();
   const title = titleOf(chat, strings);
   if (next === "notify")
@@ -55,11 +60,13 @@ export function ChatMenu({
     isMarkedUnread(chat);
   return (
     <Dialog label={title} anchor={anchor} onClose={onClose}>
-      <MenuItem
-        icon="pin"
-        label={chat.pinned ? strings.unpin : strings.pin}
-        onClick={() => void actions.setPinned(!chat.pinned)}
-      />
+      {on.pinChats && (
+        <MenuItem
+          icon="pin"
+          label={chat.pinned ? strings.unpin : strings.pin}
+          onClick={() => void actions.setPinned(!chat.pinned)}
+        />
+      )}
       <QuietItems chat={chat}>
         <div className="qr-menu-group" onClick={keepOpen}>
           <MenuItem
@@ -69,18 +76,25 @@ export function ChatMenu({
           />
         </div>
       </QuietItems>
-      <MenuItem
-        icon={unread ? "checks" : "markUnread"}
-        label={unread ? strings.markRead : strings.markUnread}
-        onClick={() => void (unread ? actions.markRead : actions.markUnread)()}
-      />
-      <div className="qr-menu-group" onClick={keepOpen}>
+      {on.markUnread && (
         <MenuItem
-          icon="folder"
-          label={strings.folders}
-          onClick={() => setNext("folders")}
+          icon={unread ? "checks" : "markUnread"}
+          label={unread ? strings.markRead : strings.markUnread}
+          onClick={() =>
+            void (unread ? actions.markRead : actions.markUnread)()
+          }
         />
-        {own && (
+      )}
+      <ActionItems actions={added} />
+      <div className="qr-menu-group" onClick={keepOpen}>
+        {on.folders && (
+          <MenuItem
+            icon="folder"
+            label={strings.folders}
+            onClick={() => setNext("folders")}
+          />
+        )}
+        {own && on.deleteChats && (
           <>
             <MenuItem
               icon="clearChat"

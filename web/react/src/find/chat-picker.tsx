@@ -1,8 +1,8 @@
 import { Relation, type Chat, type Person } from "@quorate/client";
 import { useState, type ReactNode } from "react";
-import { titleOf } from "../chat-list.js";
 import { useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { titleOf } from "../headless/chats.js";
 import { useChatSearch } from "../hooks/find/chat-search.js";
 import { useChats } from "../hooks/chats.js";
 import { useClient } from "../hooks/provider.js";

@@ -1,7 +1,8 @@
 import { Online, type Chat, type Info, type Person } from "@quorate/client";
 import type { ReactNode } from "react";
-import { ChatAvatar, titleOf } from "../chat-list.js";
+import { ChatAvatar } from "../chat-row/avatar.js";
 import { useConfig } from "../config.js";
+import { titleOf } from "../headless/chats.js";
 import { isAnnouncements } from "../hooks/announcements.js";
 import { nameOf } from "../hooks/people/contact.js";
 import { groupProperties } from "../hooks/people/group-properties.js";

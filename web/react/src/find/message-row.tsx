@@ -1,10 +1,11 @@
 import { communityOf, type Message } from "@quorate/client";
 import type { ReactNode } from "react";
-import { ChatAvatar, titleOf } from "../chat-list.js";
+import { ChatAvatar } from "../chat-row/avatar.js";
 import { useConfig } from "../config.js";
+import { titleOf } from "../headless/chats.js";
+import { usePreview } from "../headless/preview.js";
+import { useAuthor } from "../headless/sender.js";
 import { useChatFields, useConversationInfo } from "../hooks/chats.js";
-import { usePreview } from "../message/preview.js";
-import { useAuthor } from "../message/sender.js";
 import { Highlight } from "./found-row.js";
 
 const shownFields = [

@@ -1,7 +1,7 @@
 import { Notify } from "@quorate/client";
 import { useState, type ReactNode } from "react";
-import { isMuted } from "../chat-list.js";
 import { useConfig } from "../config.js";
+import { isMuted } from "../headless/chats.js";
 import { useChat } from "../hooks/chats.js";
 import { useChatSettings } from "../hooks/find/chat-settings.js";
 import { FormDialog } from "../people/form.js";

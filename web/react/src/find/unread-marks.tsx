@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
+import { unsentLabels } from "../headless/chats.js";
 import type { UnsentWork } from "../hooks/unsent-work-list.js";
 import { Icon } from "../icon.js";
 
@@ -19,13 +20,6 @@ const unsentIcons = {
   refused: "warning",
   waiting: "clock",
   draft: "edit",
-} as const;
-
-/** The keys of the texts for the states of unsent work. */
-export const unsentLabels = {
-  refused: "unsentRefused",
-  waiting: "unsentWaiting",
-  draft: "draft",
 } as const;
 
 /** The badges of a chat, a topic or a thread. */

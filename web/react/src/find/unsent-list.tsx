@@ -1,8 +1,10 @@
 import { communityOf } from "@quorate/client";
 import { useSyncExternalStore, type ReactNode } from "react";
-import { ChatAvatar, WorkPreview, titleOf } from "../chat-list.js";
+import { ChatAvatar } from "../chat-row/avatar.js";
+import { WorkPreview } from "../chat-row/preview.js";
 import { useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { titleOf } from "../headless/chats.js";
 import { useChat } from "../hooks/chats.js";
 import { emptyDraft } from "../hooks/compose/content.js";
 import { useSession } from "../hooks/provider.js";

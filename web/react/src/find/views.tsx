@@ -3,6 +3,7 @@ import { ChatList, type ChatListProps } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { Menu, MenuItem } from "../dialog.js";
 import { Guard } from "../guard.js";
+import { useFeatures } from "../hooks/features.js";
 import { useMarkAllRead, type ReadScope } from "../hooks/find/chat-actions.js";
 import { useFolders } from "../hooks/find/folders.js";
 import { mentionCount } from "../hooks/find/inbox.js";
@@ -18,7 +19,9 @@ export function useFindViews(
   open: (conversation: string, at?: MessageTarget) => void,
 ): SidebarView[] {
   const { strings, NewChat, ThreadList, MentionList } = useConfig();
-  return [
+  const on = useFeatures();
+  const chats = <FilteredChats selected={selected} onSelect={open} />;
+  const views: (SidebarView | false)[] = [
     {
       key: "chats",
       icon: "chat",
@@ -26,21 +29,23 @@ export function useFindViews(
       badge: <Count of="chats" />,
       actions: (
         <>
-          <ListMenu scope="all" withFolders />
-          <DirectoryButton onJoined={open} />
-          <NewChat onCreated={open} />
+          <ListMenu scope="all" withFolders={on.folders} />
+          {on.directory && <DirectoryButton onJoined={open} />}
+          {on.newChat && <NewChat onCreated={open} />}
         </>
       ),
-      content: (
+      content: on.search ? (
         <Search
           onSelect={(message) => open(message.conversation, message)}
           onSelectChat={open}
         >
-          <FilteredChats selected={selected} onSelect={open} />
+          {chats}
         </Search>
+      ) : (
+        chats
       ),
     },
-    {
+    on.threads && {
       key: "threads",
       icon: "threads",
       title: strings.threads,
@@ -48,7 +53,7 @@ export function useFindViews(
       actions: <ListMenu scope="threads" />,
       content: <ThreadList onSelect={open} />,
     },
-    {
+    on.mentions && {
       key: "mentions",
       icon: "mentionList",
       title: strings.mentionList,
@@ -57,6 +62,7 @@ export function useFindViews(
       content: <MentionList onSelect={open} />,
     },
   ];
+  return views.filter((view) => !!view);
 }
 
 function Count({ of }: { of: "chats" | "threads" | "mentions" }): ReactNode {
@@ -124,7 +130,8 @@ function ListMenu({
 /** The chat list, with a filter for each folder. */
 function FilteredChats(props: ChatListProps): ReactNode {
   const { strings } = useConfig();
-  const { folders } = useFolders();
+  const all = useFolders().folders;
+  const folders = useFeatures().folders ? all : [];
   const [chosen, setChosen] = useState("");
   const folder = folders.includes(chosen) ? chosen : "";
   return (

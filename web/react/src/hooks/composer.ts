@@ -17,6 +17,7 @@ import {
 import { useMemberDirectory } from "./compose/mentions.js";
 import { useCurrentReply } from "./compose/replies.js";
 import type { DraftState } from "./drafts.js";
+import { useFeatures } from "./features.js";
 import { useAttachments } from "./media/attachments.js";
 import { useRights, type Denial } from "./people/rights.js";
 import { useSession } from "./provider.js";
@@ -70,10 +71,11 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
   const rights = useRights(conversation);
   const draft = useDraft(conversation, thread);
   const attachments = useAttachments(conversation, thread);
+  const features = useFeatures(conversation);
   const directory = useMemberDirectory(conversation);
   const members = useSyncExternalStore(
     directory?.subscribe ?? subscribeToNothing,
-    () => directory?.get() ?? nobody,
+    () => (features.mentions && directory?.get()) || nobody,
   );
   const pendingEdits = useSyncExternalStore(edits.subscribe, edits.get).filter(
     (one) => one.conversation === conversation && one.message.thread === thread,
@@ -97,11 +99,13 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
         );
     const message = sent ?? edit.message;
     const content = withText(session, message, text, (labels) =>
-      mentionedBy(
-        { text, mentions: [...(current().mentions ?? []), ...labels] },
-        rights,
-        directory,
-      ),
+      features.mentions
+        ? mentionedBy(
+            { text, mentions: [...(current().mentions ?? []), ...labels] },
+            rights,
+            directory,
+          )
+        : findLabels(text, labels).map(({ user }) => user),
     );
     if (sent) update({ edit: { message, text } });
     if (message.id) return edits.save({ conversation, message, text }, content);
@@ -124,7 +128,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
     pendingEdits,
     saveDraft,
     members,
-    mayMentionAll: mayMentionAll(rights),
+    mayMentionAll: features.mentions && mayMentionAll(rights),
     lookUpMembers: useCallback(
       (text, query) => directory?.lookUp(text, query),
       [directory],
@@ -150,7 +154,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
       const text = (edit ?? current()).text.trim();
       if (excessOf(text) > 0) return;
       if (edit) return text ? saveEdit({ ...edit, text }) : undefined;
-      const message = messageOf(current(), thread, rights, directory);
+      const message = messageOf(current(), thread, rights, features, directory);
       if (!attachments.send(message)) {
         if (!text) return;
         pendingFiles.sendText(conversation, thread, message);
@@ -166,7 +170,7 @@ export function useComposer(conversation: string, thread = ""): ComposerState {
         const fields = { text: "", replyTo, disappearSeconds };
         update({ replyTo: undefined, disappearSeconds: undefined });
         outbox
-          .send(conversation, messageOf(fields, thread, rights), {
+          .send(conversation, messageOf(fields, thread, rights, features), {
             files: [file],
           })
           .catch(report);

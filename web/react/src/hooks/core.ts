@@ -9,6 +9,15 @@ export {
 export { useConnection, type Connection } from "./connection.js";
 export { useDelivered } from "./delivered.js";
 export type { DraftState } from "./drafts.js";
+export {
+  featureNames,
+  featuresOf,
+  useFeatures,
+  type Feature,
+  type FeatureChoice,
+  type FeatureSwitches,
+  type Features,
+} from "./features.js";
 export { useFileLink, type FileLinkState } from "./file-link.js";
 export { useMarkRead } from "./mark-read.js";
 export { useMembers } from "./members.js";
@@ -29,6 +38,7 @@ export {
   type QuorateProviderProps,
 } from "./provider.js";
 export { useSearch } from "./search.js";
+export { useSend } from "./send.js";
 export { useThumbnail, type ThumbnailState } from "./thumbnail.js";
 export { useTyping } from "./typing.js";
 export {

@@ -1,4 +1,4 @@
-import { communityOf } from "@quorate/client";
+import { communityOf, type Custom } from "@quorate/client";
 import { Cell } from "./cell.js";
 import type { Session } from "./session.js";
 import { sourceOf } from "./text.js";
@@ -11,6 +11,8 @@ export interface UnsentWork {
   state: "refused" | "waiting" | "draft";
   /** The beginning of its text, or the name of its file. */
   text: string;
+  /** Its custom element, which a message type may describe. */
+  custom?: Pick<Custom, "type" | "data">;
 }
 
 type Sources = Pick<Session, "outbox" | "edits" | "pendingFiles" | "drafts">;
@@ -30,12 +32,14 @@ function collect({
     thread: string,
     state: UnsentWork["state"],
     text = "",
+    custom?: UnsentWork["custom"],
   ) =>
     all.set(`${state} ${thread} ${conversation}`, {
       conversation,
       thread,
       state,
       text: text.trim().slice(0, maxLength),
+      ...(custom && { custom }),
     });
   for (const { conversation, message, text, failure } of edits.get())
     add(conversation, message.thread, failure ? "refused" : "waiting", text);
@@ -45,6 +49,11 @@ function collect({
       draft.thread ?? "",
       failure ? "refused" : "waiting",
       draft.poll?.question || sourceOf(draft) || files?.[0]?.name,
+      draft.elements?.flatMap(({ what }) =>
+        what?.case === "custom"
+          ? { type: what.value.type ?? "", data: what.value.data ?? "" }
+          : [],
+      )[0],
     );
   for (const { conversation, thread, message, name } of pendingFiles.all.get())
     add(conversation, thread, message ? "waiting" : "draft", name);

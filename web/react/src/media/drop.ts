@@ -25,11 +25,12 @@ export function refuseDrop(event: ReactDragEvent): void {
 export function useDrop(
   inside: RefObject<HTMLElement | null>,
   thread: boolean,
-  onFiles: (files: File[]) => void,
+  onFiles?: (files: File[]) => void,
 ): void {
   const { dropFiles, noFolders } = useStrings();
   const { report } = useSession();
   useEffect(() => {
+    if (!onFiles) return;
     const element = inside.current!;
     const composer = element.closest(".qr-composer") ?? element;
     const zone =

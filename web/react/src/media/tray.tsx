@@ -1,6 +1,7 @@
 import { textOf } from "@quorate/client";
 import { useRef, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
+import { useFeatures } from "../hooks/features.js";
 import { useAttachments } from "../hooks/media/attachments.js";
 import type { PendingFile } from "../hooks/media/pending-files.js";
 import { isReady, maxPendingFiles } from "../hooks/media/pending-files.js";
@@ -19,7 +20,7 @@ export function AttachmentTray({
   const { files, waiting, add, remove, tooMany, original, setOriginal } =
     useAttachments(conversation, thread);
   const ref = useRef<HTMLDivElement>(null);
-  useDrop(ref, !!thread, add);
+  useDrop(ref, !!thread, useFeatures(conversation).files ? add : undefined);
   const shown = files.filter(({ status }) => status !== "recording");
   const has = (kind: PendingFile["kind"]) =>
     shown.some((one) => one.kind === kind);

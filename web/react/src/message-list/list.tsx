@@ -28,7 +28,7 @@ import { Announcer } from "./announcer.js";
 import { noticesBefore } from "./notice-runs.js";
 import { usePosition } from "./positions.js";
 import { RowElements } from "./row.js";
-import { indexAt, isUnsent, messageAt } from "./rows.js";
+import { indexAt, isUnsent, messageAt, quotedBy } from "./rows.js";
 import { useScroll } from "./scroll.js";
 import { UnreadBelow } from "./unread-below.js";
 import { VisibilityTracker } from "./visibility.js";
@@ -235,7 +235,7 @@ const OpenList = memo(function OpenList({
               before: noticesBefore(notices, rows, index),
               after: noticesBefore(notices, rows, index + 1),
               selected: selected?.some(({ id }) => id === message?.id),
-              quoted: messageAt(rows, message?.reply?.seq),
+              quoted: quotedBy(row, rows),
               receipt: message && timeline.receipt(message.id),
               delivered: message && isDelivered(message),
               direct,

@@ -7,19 +7,17 @@ import {
   type ReactNode,
 } from "react";
 import { useConfig } from "../config.js";
-import { dayOf } from "../formats.js";
+import { groupingOf } from "../headless/grouping.js";
+import { usePreview } from "../headless/preview.js";
+import { unsentMessage } from "../headless/unsent.js";
 import { useUser, type Notice } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "../message/boundary.js";
-import { usePreview } from "../message/preview.js";
-import { UnsentView } from "../message/unsent.js";
+import { UnsentRow } from "../message/unsent.js";
 import type { MessageViewProps } from "../props.js";
 import { Divider } from "./divider.js";
 import { isUnsent, keyOf, millisOf, type Row } from "./rows.js";
 import type { VisibilityTracker } from "./visibility.js";
-
-/** Messages of one sender within this time form a group. */
-const groupMillis = 5 * 60_000;
 
 interface ListRowProps extends Omit<MessageViewProps, "message" | "continued"> {
   row: Row;
@@ -77,22 +75,32 @@ const ListRow = memo(function ListRow({
     () => (seq ? tracker?.observe(ref.current!, message) : undefined),
     [tracker, seq, message],
   );
-  const author = (one: Row) => (isUnsent(one) ? user : one.from);
-  const above = before?.at(-1)?.millis ?? (previous && millisOf(previous));
-  const newDay = above === undefined || dayOf(above) !== dayOf(millisOf(row));
+  const { newDay, continued } = groupingOf(row, {
+    user,
+    previous,
+    before,
+    firstUnread,
+  });
   const divider = [
     newDay && formats.day(millisOf(row)),
     firstUnread && strings.newMessages,
   ]
     .filter(Boolean)
     .join(" · ");
-  const continued =
-    !!previous &&
-    !before &&
-    !newDay &&
-    !firstUnread &&
-    author(previous) === author(row) &&
-    millisOf(row) - millisOf(previous) < groupMillis;
+  const content = (
+    <MessageBoundary
+      version={row}
+      fallback={<p className="qr-system">{strings.unsupported}</p>}
+    >
+      <MessageView
+        {...view}
+        {...(isUnsent(row)
+          ? { message: unsentMessage(row, user), unsent: row }
+          : { message: row })}
+        continued={continued}
+      />
+    </MessageBoundary>
+  );
   return (
     <>
       {before && !previous && <Notices notices={before} />}
@@ -114,16 +122,11 @@ const ListRow = memo(function ListRow({
             onToggle={view.onSelect}
           />
         )}
-        <MessageBoundary
-          version={row}
-          fallback={<p className="qr-system">{strings.unsupported}</p>}
-        >
-          {isUnsent(row) ? (
-            <UnsentView unsent={row} continued={continued} />
-          ) : (
-            <MessageView {...view} message={row} continued={continued} />
-          )}
-        </MessageBoundary>
+        {isUnsent(row) ? (
+          <UnsentRow unsent={row}>{content}</UnsentRow>
+        ) : (
+          content
+        )}
       </article>
       {after && <Notices notices={after} previousMillis={millisOf(row)} />}
     </>

@@ -30,6 +30,17 @@ export function messageAt(
   return row && !isUnsent(row) && row.seq === seq ? row : undefined;
 }
 
+/** Returns the loaded message that a row answers. */
+export function quotedBy(row: Row, rows: readonly Row[]): Message | undefined {
+  if (!isUnsent(row)) return messageAt(rows, row.reply?.seq);
+  const { replyTo } = row.draft;
+  return replyTo
+    ? rows.findLast(
+        (one): one is Message => !isUnsent(one) && one.id === replyTo,
+      )
+    : undefined;
+}
+
 /** What the virtualiser is given. */
 export interface Stage {
   rows: readonly Row[];

@@ -12,7 +12,7 @@ import { AudioPlayer, VideoPlayer } from "./player.js";
 import { Link } from "./text.js";
 import type { AttachmentProps } from "../props.js";
 
-/** An element of a message other than its text. Wrap it to render the app's custom elements. */
+/** An element of a message other than its text. */
 export function Attachment({
   conversation,
   element: { what },

@@ -1,6 +1,8 @@
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
-import { UnreadMarks, unsentLabels } from "../find/unread-marks.js";
+import { UnreadMarks } from "../find/unread-marks.js";
+import { unsentLabels } from "../headless/chats.js";
+import { useFeatures } from "../hooks/features.js";
 import { useThreadUnread } from "../hooks/find/threads.js";
 import {
   useMessageActions,
@@ -10,29 +12,51 @@ import {
 import { useRights } from "../hooks/people/rights.js";
 import { Icon } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
+import { useMessageFrame } from "./frame.js";
 
 /** What is below a bubble: reactions, the thread, and the button that stops a stream. */
-export function Chips(props: MessageViewProps): ReactNode {
-  const { conversation, message, onOpenThread } = props;
-  const strings = useStrings();
-  const { stop } = useMessageActions(conversation, message);
-  const replies = Number(message.threadSummary?.replies ?? 0);
-  const unsent = useUnsentWork(conversation, message.id)?.state;
-  const threaded = replies > 0 || !!unsent;
-  if (message.reactions.length === 0 && !threaded && !message.streaming)
+export function Chips(): ReactNode {
+  const { conversation, message } = useMessageFrame();
+  const unsent = useUnsentWork(conversation, message.id);
+  const { reactions, threadSummary, streaming } = message;
+  if (!(reactions[0] ?? unsent ?? (threadSummary?.replies || streaming)))
     return null;
   return (
     <div className="qr-chips">
-      {message.reactions.length > 0 && <Reactions {...props} />}
-      {threaded && onOpenThread && (
-        <ThreadChip {...props} replies={replies} unsent={unsent} />
-      )}
-      {message.streaming && (
-        <button type="button" className="qr-chip" onClick={stop}>
-          {strings.stop}
-        </button>
-      )}
+      <MessageReactions />
+      <MessageThreadChip />
+      <MessageStop />
     </div>
+  );
+}
+
+/** A chip for each emoji with which somebody has reacted. */
+export function MessageReactions(): ReactNode {
+  const frame = useMessageFrame();
+  return frame.message.reactions.length > 0 && <Reactions {...frame} />;
+}
+
+/** Opens a message's thread, if that has replies or unsent work. */
+export function MessageThreadChip(): ReactNode {
+  const frame = useMessageFrame();
+  const { conversation, message, onOpenThread } = frame;
+  const work = useUnsentWork(conversation, message.id)?.state;
+  const replies = Number(message.threadSummary?.replies ?? 0);
+  if (frame.unsent || !onOpenThread || !(replies || work)) return null;
+  return <ThreadChip {...frame} replies={replies} work={work} />;
+}
+
+/** Stops a message that is being streamed. */
+export function MessageStop(): ReactNode {
+  const strings = useStrings();
+  const { conversation, message } = useMessageFrame();
+  const { stop } = useMessageActions(conversation, message);
+  return (
+    message.streaming && (
+      <button type="button" className="qr-chip" onClick={stop}>
+        {strings.stop}
+      </button>
+    )
   );
 }
 
@@ -40,7 +64,8 @@ export function Chips(props: MessageViewProps): ReactNode {
 function Reactions({ conversation, message }: MessageViewProps): ReactNode {
   const { ReactorList } = useConfig();
   const { toggleReaction } = useMessageActions(conversation, message);
-  const mayReact = useRights(conversation).may("react");
+  const { reactions } = useFeatures(conversation);
+  const mayReact = useRights(conversation).may("react") && reactions;
   const [listed, list] = useState<string>();
   return (
     <>
@@ -76,11 +101,11 @@ function ThreadChip({
   conversation,
   message,
   replies,
-  unsent,
+  work,
   onOpenThread,
 }: MessageViewProps & {
   replies: number;
-  unsent?: UnsentWork["state"];
+  work?: UnsentWork["state"];
 }): ReactNode {
   const strings = useStrings();
   const unread = useThreadUnread(conversation, message.id);
@@ -92,9 +117,9 @@ function ThreadChip({
     >
       <Icon name="chat" />
       {replies > 0 && <bdi>{strings.replies(replies)}</bdi>}
-      {unsent && (
-        <bdi className={unsent === "waiting" ? undefined : "qr-danger"}>
-          {strings[unsentLabels[unsent]]}
+      {work && (
+        <bdi className={work === "waiting" ? undefined : "qr-danger"}>
+          {strings[unsentLabels[work]]}
         </bdi>
       )}
       <UnreadMarks {...unread} />

@@ -1,20 +1,32 @@
 import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
+import { contentOf } from "../headless/content.js";
+import type { TypedContent } from "../headless/message-types.js";
 import { linkPreviewOf } from "../hooks/compose/link-preview.js";
 import { isMarkdown, sourceOf } from "../hooks/index.js";
 import { albumOf } from "../media/album.js";
+import { MessageBoundary } from "./boundary.js";
 import { findLinks } from "./links.js";
+import { MessageText } from "./mention-text.js";
 import { PollView } from "./poll.js";
-import { MessageText } from "./text.js";
+import { PlainText } from "./text.js";
 import type { MessageContentProps } from "../props.js";
 
-/** What is inside a message's bubble. Wrap it to render the app's own content types. */
+/** What is inside a message's bubble. It shows the root's `messageTypes` too. */
 export function MessageContent({
   conversation,
   message,
 }: MessageContentProps): ReactNode {
-  const { strings, CallRecord, Album, Attachment, Markdown } = useConfig();
+  const {
+    strings,
+    locale,
+    messageTypes,
+    CallRecord,
+    Album,
+    Attachment,
+    Markdown,
+  } = useConfig();
   if (message.recalled) return <p className="qr-note">{strings.recalled}</p>;
   if (message.call)
     return <CallRecord conversation={conversation} call={message.call} />;
@@ -36,19 +48,36 @@ export function MessageContent({
   const album = albumOf(message.elements);
   const props = { conversation, message };
   if (message.elements.length > 0)
-    return message.elements.map((element, i) =>
-      element.what.case === "text" ? (
-        <Text key={i} message={message} text={element.what.value} />
-      ) : album.includes(element) ? (
-        element === album[0] && <Album key={i} {...props} />
-      ) : (
-        <Attachment key={i} {...props} element={element} />
-      ),
+    return contentOf(message, messageTypes, locale).map(
+      ({ element, typed }, i) =>
+        typed ? (
+          <Typed key={i} {...props} typed={typed} />
+        ) : element.what.case === "text" ? (
+          <Text key={i} message={message} text={element.what.value} />
+        ) : album.includes(element) ? (
+          element === album[0] && <Album key={i} {...props} />
+        ) : (
+          <Attachment key={i} {...props} element={element} />
+        ),
     );
   return text === undefined ? (
     <p className="qr-note">{strings.unsupported}</p>
   ) : (
     <Text message={message} text={text} />
+  );
+}
+
+/** An element of one of the app's message types. If its view throws, the summary stands in. */
+function Typed({
+  typed: { type, data, summary },
+  ...props
+}: MessageContentProps & { typed: TypedContent }): ReactNode {
+  const plain = <PlainText text={summary} />;
+  if (!type.View) return plain;
+  return (
+    <MessageBoundary version={data} fallback={plain}>
+      <type.View {...props} data={data} />
+    </MessageBoundary>
   );
 }
 

@@ -1,14 +1,19 @@
-import { memo } from "react";
+import { memo, type ComponentType } from "react";
 import ReactMarkdown, { type Components } from "react-markdown";
 import remarkBreaks from "remark-breaks";
 import remarkGfm from "remark-gfm";
-import { MessageBoundary } from "./boundary.js";
+import type { MessageBoundary } from "./boundary.js";
 import { isTooComplex } from "./markdown-limits.js";
-import { Link, Linked, PlainText } from "./text.js";
+import type * as texts from "./text.js";
 
 const plugins = [remarkGfm, remarkBreaks];
 
-const components: Components = {
+/** The kit's components. Importing them would split the first load into several small chunks. */
+type Parts = Pick<typeof texts, "Link" | "Linked" | "PlainText"> & {
+  Boundary: typeof MessageBoundary;
+};
+
+const componentsOf = ({ Link, Linked }: Parts): Components => ({
   a({ href, children, node }) {
     const { start, end } = node?.position ?? {};
     // The parser lets a bare address run on into Chinese.
@@ -31,16 +36,20 @@ const components: Components = {
     </pre>
   ),
   table: ({ children }) => <table tabIndex={0}>{children}</table>,
-};
-
-/** Parses and renders Markdown. */
-export const Parsed = memo(function Parsed({ text }: { text: string }) {
-  if (isTooComplex(text)) return <PlainText text={text} />;
-  return (
-    <MessageBoundary version={text} fallback={<PlainText text={text} />}>
-      <ReactMarkdown remarkPlugins={plugins} components={components}>
-        {text}
-      </ReactMarkdown>
-    </MessageBoundary>
-  );
 });
+
+/** Returns a component that parses and renders Markdown. */
+export function parserWith(parts: Parts): ComponentType<{ text: string }> {
+  const { PlainText, Boundary } = parts;
+  const components = componentsOf(parts);
+  return memo(function Parsed({ text }: { text: string }) {
+    if (isTooComplex(text)) return <PlainText text={text} />;
+    return (
+      <Boundary version={text} fallback={<PlainText text={text} />}>
+        <ReactMarkdown remarkPlugins={plugins} components={components}>
+          {text}
+        </ReactMarkdown>
+      </Boundary>
+    );
+  });
+}

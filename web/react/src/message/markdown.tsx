@@ -1,11 +1,18 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { useStable } from "../hooks/resource.js";
 import { onDemand } from "../on-demand.js";
-import { PlainText } from "./text.js";
+import { MessageBoundary } from "./boundary.js";
+import { Link, Linked, PlainText } from "./text.js";
 import type { MarkdownProps } from "../props.js";
 
 const Parsed = /* @__PURE__ */ onDemand<{ text: string }>(
-  async () => (await import("./markdown-parsed.js")).Parsed,
+  async () =>
+    (await import("./markdown-parsed.js")).parserWith({
+      Link,
+      Linked,
+      PlainText,
+      Boundary: MessageBoundary,
+    }),
   PlainText,
 );
 

@@ -1,9 +1,4 @@
-import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
-import { useMentionSpans } from "../hooks/compose/mentions.js";
-import { erased } from "../hooks/people-watcher.js";
-import { useUser } from "../hooks/provider.js";
-import { useNavigation } from "../navigation.js";
 import { findLinks } from "./links.js";
 
 /** A link that opens in a new tab. With any scheme but http, https and mailto, it is only its text. */
@@ -34,7 +29,8 @@ interface Mark {
   node: ReactNode;
 }
 
-function linkMarks(text: string): Mark[] {
+/** Returns the marks for the links in a text. */
+export function linkMarks(text: string): Mark[] {
   return findLinks(text).map(({ start, end, href }) => ({
     start,
     end,
@@ -65,7 +61,8 @@ function withMarks(text: string, marks: Mark[]): ReactNode {
   );
 }
 
-function paragraph(text: string, marks: Mark[]): ReactNode {
+/** Returns a text as a paragraph, with its marks. */
+export function paragraph(text: string, marks: Mark[]): ReactNode {
   return (
     <p className="qr-text" dir="auto">
       {withMarks(text, marks)}
@@ -81,48 +78,4 @@ export function Linked({ text }: { text: string }): ReactNode {
 /** What a user wrote, character for character. Web and e-mail addresses become links. */
 export function PlainText({ text }: { text: string }): ReactNode {
   return paragraph(text, linkMarks(text));
-}
-
-interface MessageTextProps {
-  message: Pick<Message, "mentions" | "mentionAll">;
-  text: string;
-}
-
-/** Like `PlainText`, and it highlights a message's mentions. */
-export function MessageText(props: MessageTextProps): ReactNode {
-  const { mentions, mentionAll } = props.message;
-  // Only such rows follow people's names.
-  return mentions.length > 0 || mentionAll ? (
-    <MentioningText {...props} />
-  ) : (
-    <PlainText text={props.text} />
-  );
-}
-
-function MentioningText({ message, text }: MessageTextProps): ReactNode {
-  const self = useUser();
-  const { openProfile } = useNavigation();
-  const marks = useMentionSpans(message, text).map(({ start, end, user }) => {
-    const props = {
-      className: "qr-at",
-      "data-own": !user || user === self || undefined,
-      children: text.slice(start, end),
-    };
-    const node =
-      user && user !== erased && openProfile ? (
-        <button
-          key={start}
-          type="button"
-          onClick={() => openProfile(user)}
-          {...props}
-        />
-      ) : (
-        <span key={start} {...props} />
-      );
-    return { start, end, node };
-  });
-  return paragraph(
-    text,
-    [...marks, ...linkMarks(text)].sort((a, b) => a.start - b.start),
-  );
 }

@@ -1,45 +1,106 @@
 import { useRef, useState, type ReactNode } from "react";
+import { ActionItems } from "../action-items.js";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog, Menu, MenuItem } from "../dialog.js";
+import { useAppActions } from "../headless/app-actions.js";
+import { useMessageMenu, type MessageMenuItem } from "../headless/menu.js";
 import { useAllowedActions } from "../hooks/actions/allowed.js";
 import { sourceOf, useMessageActions } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { IconButton, type IconName } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
-import type { ContextMenu } from "./context-menu.js";
+import { useMessageFrame, type MessageFrameState } from "./frame.js";
 
 type DialogName =
   "emoji" | "forward" | "reactors" | "readers" | "report" | "remove" | "hide";
 
-/** The actions on a message that the user may take. Only those of the focused message are tab stops. */
-export function Toolbar({
+/** The actions on a message that the user may take, with the app's `actions.message`. Its children are further buttons. It shows while the message is hovered or focused. */
+export function MessageToolbar({
+  children,
+}: {
+  children?: ReactNode;
+}): ReactNode {
+  const frame = useMessageFrame();
+  const { active, unsent, message } = frame;
+  return (
+    active &&
+    !unsent &&
+    !message.recalled && <Toolbar {...frame}>{children}</Toolbar>
+  );
+}
+
+const icons: Record<MessageMenuItem["name"], IconName> = {
+  thread: "chat",
+  copy: "copy",
+  forward: "forward",
+  select: "select",
+  pin: "pin",
+  unpin: "unpin",
+  edit: "edit",
+  reactors: "react",
+  readers: "checks",
+  report: "flag",
+  recall: "recall",
+  remove: "recall",
+  hide: "trash",
+};
+
+/** Only the buttons of the focused message are tab stops. */
+function Toolbar({
   menu,
+  children,
   ...props
-}: MessageViewProps & { menu?: ContextMenu }): ReactNode {
+}: MessageFrameState & { children?: ReactNode }): ReactNode {
   const { conversation, message, focused, direct, onOpenThread, onSelect } =
     props;
   const { strings, reactions } = useConfig();
-  const { user, report } = useSession();
+  const { report } = useSession();
   const actions = useMessageActions(conversation, message);
   const may = useAllowedActions(conversation, message);
+  const added = useAppActions(conversation, message);
   const toolbar = useRef<HTMLDivElement>(null);
   const [dialog, setDialog] = useState<DialogName>();
   const tabIndex = focused ? 0 : -1;
-  const own = message.from === user;
-  const text = !message.poll && !message.call && sourceOf(message);
-  const item = (
-    icon: IconName,
-    label: string,
-    action: DialogName | (() => void),
-    danger?: boolean,
-  ) => (
-    <MenuItem
-      icon={icon}
-      label={label}
-      danger={danger}
-      onClick={typeof action === "string" ? () => setDialog(action) : action}
-    />
+  /** What each entry does or opens. One that this page cannot do is left out. */
+  const handlers: Record<
+    MessageMenuItem["name"],
+    DialogName | (() => void) | undefined
+  > = {
+    thread: onOpenThread && (() => onOpenThread(message.id)),
+    copy:
+      navigator.clipboard &&
+      (() =>
+        void navigator.clipboard.writeText(sourceOf(message)!).catch(report)),
+    select: onSelect && (() => onSelect(message)),
+    pin: actions.togglePin,
+    unpin: actions.togglePin,
+    edit: actions.edit,
+    recall: actions.recall,
+    forward: "forward",
+    reactors: "reactors",
+    readers: "readers",
+    report: "report",
+    remove: "remove",
+    hide: "hide",
+  };
+  const entries = useMessageMenu(conversation, message, direct).filter(
+    ({ name }) => handlers[name],
   );
+  const hasMenu = entries.length + added.length > 0;
+  if (!(hasMenu || may.react || may.reply || children)) return null;
+  const item = ({ name, ...entry }: MessageMenuItem) => {
+    const handler = handlers[name]!;
+    return (
+      <MenuItem
+        key={name}
+        {...entry}
+        icon={icons[name]}
+        onClick={
+          typeof handler === "string" ? () => setDialog(handler) : handler
+        }
+      />
+    );
+  };
   const quickReactions = (
     <>
       {reactions.map((emoji) => (
@@ -60,33 +121,9 @@ export function Toolbar({
   );
   const items = (
     <>
-      {onOpenThread &&
-        may.replyInThread &&
-        item("chat", strings.replyInThread, () => onOpenThread(message.id))}
-      {text &&
-        navigator.clipboard &&
-        item("copy", strings.copy, () => {
-          navigator.clipboard.writeText(text).catch(report);
-        })}
-      {may.forward && item("forward", strings.forward, "forward")}
-      {onSelect &&
-        item("select", strings.selectMessage, () => onSelect(message))}
-      {may.pin &&
-        (message.pinned
-          ? item("unpin", strings.unpinMessage, actions.togglePin)
-          : item("pin", strings.pinMessage, actions.togglePin))}
-      {may.edit && item("edit", strings.edit, actions.edit)}
-      {message.reactions.length > 0 &&
-        item("react", strings.reactorList, "reactors")}
-      {may.listReaders &&
-        !direct &&
-        item("checks", strings.readerList, "readers")}
-      {may.report && item("flag", strings.reportMessage, "report")}
-      {may.recall &&
-        (own
-          ? item("recall", strings.recall, actions.recall, true)
-          : item("recall", strings.removeMessage, "remove", true))}
-      {may.hide && item("trash", strings.deleteForMe, "hide", true)}
+      {entries.filter(({ danger }) => !danger).map(item)}
+      <ActionItems actions={added} />
+      {entries.filter(({ danger }) => danger).map(item)}
     </>
   );
   return (
@@ -109,15 +146,24 @@ export function Toolbar({
           onClick={actions.reply}
         />
       )}
-      <Menu icon="more" label={strings.moreActions} tabIndex={tabIndex}>
-        {items}
-      </Menu>
+      {children}
+      {hasMenu && (
+        <Menu icon="more" label={strings.moreActions} tabIndex={tabIndex}>
+          {items}
+        </Menu>
+      )}
       {menu && (
         <Dialog label={strings.moreActions} {...menu}>
           {may.react && (
             <div className="qr-menu-reactions">{quickReactions}</div>
           )}
-          {may.reply && item("reply", strings.reply, actions.reply)}
+          {may.reply && (
+            <MenuItem
+              icon="reply"
+              label={strings.reply}
+              onClick={actions.reply}
+            />
+          )}
           {items}
         </Dialog>
       )}

@@ -1,115 +1,116 @@
-import { create } from "@bufbuild/protobuf";
-import { MessageSchema, type Unsent, type UnsentFile } from "@quorate/client";
-import { useCallback, useState, type ReactNode } from "react";
-import { useConfig } from "../config.js";
-import { errorText } from "../error-text.js";
+import type { Unsent, UnsentFile } from "@quorate/client";
 import {
-  sourceOf,
+  createContext,
+  useCallback,
+  useContext,
+  useLayoutEffect,
+  useState,
+  type ReactNode,
+} from "react";
+import { useStrings } from "../config.js";
+import { errorText } from "../error-text.js";
+import { useEditUnsent } from "../headless/unsent.js";
+import {
   useConnection,
   useOutbox,
   useUnsentActions,
   useUploadProgress,
 } from "../hooks/index.js";
-import { useSession } from "../hooks/provider.js";
 import { useRequest } from "../hooks/resource.js";
-import { Icon } from "../icon.js";
 import { useObjectUrl } from "../media/object-url.js";
 import { boxOf } from "../media/shape.js";
 import { FileCard } from "./attachment.js";
+import { useMessageFrame } from "./frame.js";
 import { LocalAudio } from "./player.js";
-import { PlainText } from "./text.js";
 
-/** A message in the outbox: waiting, uploading or refused. */
-export function UnsentView({
+/** Tells the row that its view shows the actions on the unsent message, or no longer does. */
+const ActionsShown = createContext<((shown: boolean) => void) | undefined>(
+  undefined,
+);
+
+/** Surrounds the view of an unsent message. If that lacks `MessageUnsentActions`, they follow it, so that no refusal goes unseen. */
+export function UnsentRow({
   unsent,
-  continued,
+  children,
 }: {
   unsent: Unsent;
-  continued: boolean;
+  children: ReactNode;
 }): ReactNode {
-  const { strings, formats } = useConfig();
-  const { clientId, draft, files = [], failure } = unsent;
+  const [shown, setShown] = useState(false);
+  return (
+    <>
+      <ActionsShown.Provider value={setShown}>{children}</ActionsShown.Provider>
+      {!shown && <Actions unsent={unsent} />}
+    </>
+  );
+}
+
+/** For an unsent message: why it was refused, its upload's progress, and the buttons to retry, edit and discard it. */
+export function MessageUnsentActions(): ReactNode {
+  const { unsent } = useMessageFrame();
+  const setShown = useContext(ActionsShown);
+  useLayoutEffect(() => {
+    setShown?.(true);
+    return () => setShown?.(false);
+  }, [setShown]);
+  return unsent && <Actions unsent={unsent} />;
+}
+
+function Actions({ unsent }: { unsent: Unsent }): ReactNode {
+  const strings = useStrings();
+  const { clientId, files = [], failure } = unsent;
   const { retry, discard } = useUnsentActions(unsent);
   const edit = useEditUnsent(unsent);
   const progress = useUploadProgress(clientId);
   const offline = useConnection().status !== "connected";
-  const text = draft.poll?.question ?? sourceOf(draft);
   const waits = failure || offline || files.length > 0;
+  return (
+    <>
+      {failure && (
+        <small className="qr-danger" role="alert">
+          {strings.notSent(errorText(failure, strings))}
+        </small>
+      )}
+      <div className="qr-chips">
+        {!failure && !offline && progress !== undefined && (
+          <progress aria-label={strings.sending} value={progress} />
+        )}
+        {failure && (
+          <button type="button" className="qr-chip" onClick={retry}>
+            {strings.retry}
+          </button>
+        )}
+        {waits && edit && (
+          <button type="button" className="qr-chip" onClick={edit}>
+            {strings.edit}
+          </button>
+        )}
+        {waits && (
+          <button type="button" className="qr-chip" onClick={discard}>
+            {strings.discard}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The files of an unsent message, from this device's copies. */
+export function UnsentFiles({
+  unsent: { clientId, files = [] },
+}: {
+  unsent: Unsent;
+}): ReactNode {
   const views = files.map((file, index) => (
     <UnsentFileView key={index} clientId={clientId} index={index} {...file} />
   ));
   const album = views.filter((_, i) => isPicture(files[i]!.type));
   return (
-    <div
-      className="qr-message qr-own qr-unsent"
-      data-continued={continued || undefined}
-    >
-      <div className="qr-message-body">
-        <div className="qr-bubble">
-          {album.length > 1 && <div className="qr-album">{album}</div>}
-          {views.filter((view) => album.length < 2 || !album.includes(view))}
-          {text && <PlainText text={text} />}
-          <small className="qr-meta">
-            {formats.format("time", unsent.millis)}
-            {!failure && <Icon name="clock" label={strings.sending} />}
-          </small>
-        </div>
-        {failure && (
-          <small className="qr-danger" role="alert">
-            {strings.notSent(errorText(failure, strings))}
-          </small>
-        )}
-        <div className="qr-chips">
-          {!failure && !offline && progress !== undefined && (
-            <progress aria-label={strings.sending} value={progress} />
-          )}
-          {failure && (
-            <button type="button" className="qr-chip" onClick={retry}>
-              {strings.retry}
-            </button>
-          )}
-          {waits && edit && (
-            <button type="button" className="qr-chip" onClick={edit}>
-              {strings.edit}
-            </button>
-          )}
-          {waits && (
-            <button type="button" className="qr-chip" onClick={discard}>
-              {strings.discard}
-            </button>
-          )}
-        </div>
-      </div>
-    </div>
+    <>
+      {album.length > 1 && <div className="qr-album">{album}</div>}
+      {views.filter((view) => album.length < 2 || !album.includes(view))}
+    </>
   );
-}
-
-/** Returns a function that makes the composer edit an unsent message, unless that can have no text. */
-function useEditUnsent({
-  clientId,
-  conversation,
-  draft,
-  files,
-}: Unsent): (() => void) | undefined {
-  const { user: from, drafts } = useSession();
-  const text = sourceOf(draft) ?? "";
-  if (draft.poll || !(text || files)) return undefined;
-  return () => {
-    const {
-      body,
-      contentType,
-      elements,
-      mentions,
-      mentionAll,
-      custom,
-      thread = "",
-    } = draft;
-    const message = create(MessageSchema, {
-      ...{ body, contentType, elements, mentions, mentionAll, custom },
-      ...{ conversation, thread, clientId, from },
-    });
-    drafts.update(conversation, thread, { edit: { message, text } });
-  };
 }
 
 const isPicture = (type: string) =>

@@ -10,6 +10,7 @@ import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { MenuItem } from "../dialog.js";
 import { SearchField } from "../find/search-field.js";
+import { useFeatures } from "../hooks/features.js";
 import { useMembers } from "../hooks/members.js";
 import { useGroupActions } from "../hooks/people/group.js";
 import { useRights, type Action } from "../hooks/people/rights.js";
@@ -41,6 +42,7 @@ export function Members({
   const { strings, GroupSettings, InviteDialog, ReportDialog } = useConfig();
   const rights = useRights(conversation);
   const actions = useGroupActions(conversation);
+  const features = useFeatures(conversation);
   const [dialog, open] = useState<
     | "add"
     | "invite"
@@ -62,6 +64,7 @@ export function Members({
   const joinable =
     policy?.join === Join.ANYONE || policy?.join === Join.APPROVAL;
   const reportable =
+    features.report &&
     group &&
     info.kind !== Kind.SYSTEM &&
     !conversation.includes("~") &&

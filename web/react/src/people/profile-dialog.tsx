@@ -2,6 +2,7 @@ import { Befriend, Online } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { useFeatures } from "../hooks/features.js";
 import { usePerson } from "../hooks/people.js";
 import { useAction } from "../hooks/people/action.js";
 import { useContact, useContactActions } from "../hooks/people/contact.js";
@@ -80,6 +81,7 @@ function Actions({
   const { strings, CallButtons, ReportDialog } = useConfig();
   const { openChat } = useNavigation();
   const actions = useContactActions(user);
+  const features = useFeatures();
   const { error, run } = useAction();
   const [asking, ask] = useState<
     "add" | "remark" | "unfriend" | "block" | "report"
@@ -149,9 +151,11 @@ function Actions({
         {!blocked && (
           <Button onClick={() => ask("block")}>{strings.block}</Button>
         )}
-        <Button onClick={() => ask("report")}>
-          {strings.reportUserAction}
-        </Button>
+        {features.report && (
+          <Button onClick={() => ask("report")}>
+            {strings.reportUserAction}
+          </Button>
+        )}
       </div>
       <ErrorNote error={error} />
       {asking === "add" && (

@@ -1,6 +1,7 @@
 import { useMemo, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Guard } from "../guard.js";
+import { useFeatures } from "../hooks/features.js";
 import { NavigationContext, useNavigation } from "../navigation.js";
 
 /** Provides `openProfile`. The profile can open what the parts around this one can. */
@@ -8,7 +9,11 @@ export function Profiles({ children }: { children: ReactNode }): ReactNode {
   const { ProfileDialog } = useConfig();
   const [user, openProfile] = useState("");
   const outer = useNavigation();
-  const navigation = useMemo(() => ({ ...outer, openProfile }), [outer]);
+  const { profiles } = useFeatures();
+  const navigation = useMemo(
+    () => (profiles ? { ...outer, openProfile } : outer),
+    [outer, profiles],
+  );
   return (
     <NavigationContext.Provider value={navigation}>
       {children}

@@ -2,6 +2,7 @@
 import { connect } from "@quorate/client";
 import * as keyValue from "@quorate/client/key-value";
 import { Chat, Members, QuorateProvider } from "@quorate/react";
+import { themeOf } from "@quorate/react/headless";
 import { useConnection } from "@quorate/react/hooks";
 import { liveKit } from "@quorate/react/livekit";
 import { createElement as h } from "react";
@@ -20,6 +21,8 @@ void connect();
 void keyValue.missing;
 // @ts-expect-error: there is no such theme
 h(Chat, { theme: "blue" });
+// @ts-expect-error: there is no such scheme
+themeOf("blue");
 // @ts-expect-error: an id is a string
 h(Members, { conversation: 1 });
 // @ts-expect-error: there is no such field

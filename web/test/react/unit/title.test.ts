@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { titleOf } from "../../../react/src/chat-list.js";
+import { titleOf } from "../../../react/src/headless/chats.js";
 import { zh } from "../../../react/src/locales/zh.js";
 
 test("the chat with an erased user has a translated title", () => {

@@ -49,14 +49,6 @@ export interface Forwarding {
 /** Each running copy counts as one of the user's four uploads. */
 const chatsAtOnce = 2;
 
-/** Reports whether the cluster would let a user forward a message. */
-export function canForward(message: Message, user: string): boolean {
-  const { recalled, streaming, call, disappearsMillis, targets, from } =
-    message;
-  if (recalled || streaming || call || disappearsMillis) return false;
-  return targets.length === 0 || from === user;
-}
-
 /** Returns the actions that forward messages from a conversation. */
 export function useForward(conversation: string): Forwarding {
   const { client, forwards } = useSession();

@@ -1,6 +1,9 @@
-export { useAllowedActions, type AllowedActions } from "./allowed.js";
 export {
   canForward,
+  useAllowedActions,
+  type AllowedActions,
+} from "./allowed.js";
+export {
   useForward,
   type ForwardFailure,
   type ForwardProgress,

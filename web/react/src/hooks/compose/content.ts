@@ -5,6 +5,7 @@ import {
   type Message,
 } from "@quorate/client";
 import type { DraftState } from "../drafts.js";
+import type { Features } from "../features.js";
 import type { Rights } from "../people/rights.js";
 import type { Session } from "../session.js";
 import { sourceOf } from "../text.js";
@@ -64,13 +65,16 @@ export function messageOf(
   draft: Written,
   thread: string,
   rights: Rights,
+  features: Features,
   directory?: MemberDirectory,
 ): Draft {
   const { text, replyTo, disappearSeconds } = draft;
   const preview = draft.link?.preview;
   return {
     ...textDraft(text.trim()),
-    ...mentionFields(mentionedBy(draft, rights, directory)),
+    ...mentionFields(
+      features.mentions ? mentionedBy(draft, rights, directory) : [],
+    ),
     ...replyFields(replyTo),
     custom:
       preview && hasLink(text, preview.url)
@@ -79,7 +83,8 @@ export function messageOf(
     thread,
     disappearSeconds,
     // Receipts are on by default. If that guess is refused, `useUnsentActions` retries without them.
-    askReceipts: !rights.info || allowsReceipts(rights.info),
+    askReceipts:
+      features.receipts && (!rights.info || allowsReceipts(rights.info)),
   };
 }
 

@@ -1,5 +1,7 @@
+import { useFeatures } from "../features.js";
 import { useSession } from "../provider.js";
 import { sourceOf } from "../text.js";
+import { useIsTyped } from "../typed.js";
 
 /**
  * Returns a function that makes the composer edit the user's last text in the open list. It does nothing during
@@ -7,10 +9,13 @@ import { sourceOf } from "../text.js";
  */
 export function useEditLast(conversation: string, thread: string): () => void {
   const { user, drafts, openLists, rights, unsentWork } = useSession();
+  const features = useFeatures(conversation);
+  const isTyped = useIsTyped();
   return () => {
     const list = openLists.get(`${thread} ${conversation}`)?.getSnapshot();
     const { edit, replyTo } = drafts.get(conversation, thread) ?? {};
     if (
+      !features.edit ||
       !list ||
       list.moreNewer ||
       edit ||
@@ -22,6 +27,7 @@ export function useEditLast(conversation: string, thread: string): () => void {
       (one) =>
         one.from === user &&
         rights.get(conversation).mayEdit(one) &&
+        !isTyped(one) &&
         sourceOf(one),
     );
     if (message)

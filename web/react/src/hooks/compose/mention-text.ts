@@ -1,5 +1,6 @@
 // A message lists the users whom it mentions, but not where. So "@" and a name in its text are matched with that list.
 import type { Message } from "@quorate/client";
+import { punctuation } from "./punctuation.js";
 
 /** A user who can be mentioned. */
 export interface Mentionable {
@@ -36,12 +37,12 @@ export const allLabels: readonly MentionLabel[] = [
 ].map((label) => ({ user: "", label }));
 
 /** The letters of alphabets that put spaces between words. Older Hermes has no `\p`. */
-const letter = "[\\w\\u00c0-\\u06ff\\u1e00-\\u1fff]";
+const letter = `(?![${punctuation}])[\\w\\u00c0-\\u06ff\\u1e00-\\u1fff]`;
 /** After these, "@" is part of an e-mail address or a link. */
 const beforeAddress = new RegExp(`${letter}|[/@+=]`);
 const insideWord = new RegExp(`^${letter}[.@/-]?${letter}`);
-const word =
-  /^[^\s@＠,;:!?()，。；：！？、（）]*[^\s@＠,.;:!?()，。；：！？、（）]/;
+const wordEnd = `\\s@,;:!?()"${punctuation}`;
+const word = new RegExp(`^[^${wordEnd}]*[^${wordEnd}.]`);
 
 /** Code is between backticks, as in Markdown. A fence that is not closed lasts to the end. */
 const code = /```[^]*?(?:```|$)|``[^]*?``|`[^`\n]*`/g;

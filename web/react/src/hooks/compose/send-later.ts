@@ -1,4 +1,5 @@
 import { textOf, type Element } from "@quorate/client";
+import { useFeatures } from "../features.js";
 import { useAttachments } from "../media/attachments.js";
 import { isReady, outgoingFile } from "../media/pending-files.js";
 import { splitIntoMessages } from "../media/split.js";
@@ -22,6 +23,7 @@ export function useSendLater(conversation: string, thread = ""): SendLater {
   const draft = useDraft(conversation, thread);
   const rights = useRights(conversation);
   const directory = useMemberDirectory(conversation);
+  const features = useFeatures(conversation);
   const saveDraft = useSaveDraft(conversation, thread);
   const { files, remove } = useAttachments(conversation, thread);
   const filesReady = files.every(isReady);
@@ -29,7 +31,7 @@ export function useSendLater(conversation: string, thread = ""): SendLater {
     // An unprepared photo would give away its position.
     if (!filesReady) throw new Error("an attached file is not ready");
     const to = client.conversation(conversation);
-    const whole = messageOf(draft, thread, rights, directory);
+    const whole = messageOf(draft, thread, rights, features, directory);
     const parts = splitIntoMessages(whole, files.map(outgoingFile));
     for (const [index, part] of parts.entries()) {
       const elements: Element[] = [];

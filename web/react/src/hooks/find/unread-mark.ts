@@ -13,6 +13,7 @@ export function useClearUnreadMark(open: string): void {
   const conversation = communityOf(open) ?? open;
   const { client, chats, outbox, report } = useSession();
   useEffect(() => {
+    if (!conversation) return;
     const opened = new AbortController();
     const { signal } = opened;
     const conversations = [conversation];

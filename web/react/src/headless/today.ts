@@ -1,11 +1,13 @@
 import { useEffect, useState } from "react";
-import { dayOf } from "./formats.js";
+import { dayOf } from "../formats.js";
 
 /** A timer stands still while the device sleeps, and the clock or the time zone may be changed. */
 const maxWaitMillis = 60_000;
 
 /** Returns the number of the present day, as `dayOf` counts, and renders at midnight. */
-export function useToday(): number {
+export function useToday(
+  onWake?: (listener: () => void) => () => void,
+): number {
   const [today, setToday] = useState(() => dayOf(Date.now()));
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>;
@@ -17,11 +19,11 @@ export function useToday(): number {
       timer = setTimeout(check, Math.min(wait, maxWaitMillis));
     };
     check();
-    document.addEventListener("visibilitychange", check);
+    const stop = onWake?.(check);
     return () => {
       clearTimeout(timer);
-      document.removeEventListener("visibilitychange", check);
+      stop?.();
     };
-  }, []);
+  }, [onWake]);
   return today;
 }

@@ -1,7 +1,5 @@
 // Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).
-import{e as P,i as B}from"./chunk-AUSVGSLW.js";import{c as N,d as I}from"./chunk-BROEY5NH.js";import"./chunk-A7OHJ6U5.js";import{R as T,T as A,X as G,a as M,x as C,y as E}from"./chunk-XM55P32L.js";
-import{c as v}from"./chunk-4DRJASI4.js";var g=v(M(),1);var x=v(M(),1);var F=16,K={recent:[],tone:0};function L(){let{records:i,report:t}=A(),o=(0,x.useCallback)(()=>i.get("emoji"),[i]),{value:n}=E(o),[d,a]=(0,x.useState)(),l=c=>{o().then((r=K)=>{let m={...r,...c(r)};return a(
-m),i.set("emoji",m)}).catch(t)};return{...d??n??K,setTone:c=>l(()=>({tone:c})),remember:c=>l(({recent:r})=>({recent:[...new Set([c,...r])].slice(0,F)}))}}var O=[`\u{1F600}||grinning face|\u563F\u563F|cheerful cheery grin happy laugh nice smile smiling teeth \u7B11\u8138 \u8138 \u9AD8\u5174|grinning
+import{a as c}from"./chunk-O4RIWKCG.js";import"./chunk-4DRJASI4.js";var g=[`\u{1F600}||grinning face|\u563F\u563F|cheerful cheery grin happy laugh nice smile smiling teeth \u7B11\u8138 \u8138 \u9AD8\u5174|grinning
 \u{1F603}||grinning face with big eyes|\u54C8\u54C8|awesome grin happy mouth open smile smiling teeth yay \u592A\u68D2\u4E86 \u5F00\u53E3\u7B11 \u5F00\u53E3\u7B11\u8138 \u7B11\u8138 \u8138 \u9AD8\u5174|smiley
 \u{1F604}||grinning face with smiling eyes|\u5927\u7B11|eye grin happy laugh lol mouth open smile \u54C8\u54C8 \u5F00\u53E3\u800C\u7B11\u7684\u8138 \u5F00\u5FC3 \u7B11 \u8138 \u9732\u9F7F\u800C\u7B11 \u9AD8\u5174|smile
 \u{1F601}||beaming face with smiling eyes|\u563B\u563B|eye grin grinning happy nice smile teeth \u7B11\u8138 \u7B11\u989C \u8138 \u9732\u9F7F\u800C\u7B11|grin
@@ -1868,25 +1866,9 @@ ear \u670D\u9970 \u773C\u775B|eyeglasses
 \u{1F1FF}\u{1F1FC}||flag: Zimbabwe|\u65D7: \u6D25\u5DF4\u5E03\u97E6|ZW|zimbabwe
 \u{1F3F4}\u{E0067}\u{E0062}\u{E0065}\u{E006E}\u{E0067}\u{E007F}||flag: England|\u65D7: \u82F1\u683C\u5170|gbeng|england
 \u{1F3F4}\u{E0067}\u{E0062}\u{E0073}\u{E0063}\u{E0074}\u{E007F}||flag: Scotland|\u65D7: \u82CF\u683C\u5170|gbsct|scotland
-\u{1F3F4}\u{E0067}\u{E0062}\u{E0077}\u{E006C}\u{E0073}\u{E007F}||flag: Wales|\u65D7: \u5A01\u5C14\u58EB|gbwls|wales`];var z=O.map(i=>i.split(`
-`).map(t=>{let[o="",n="",d="",a="",l,c=""]=t.split("|"),r=` ${o} ${d} ${a} ${l} ${c.replaceAll("_"," ")} `.toLowerCase().replace(/[:,“”]/g,"");return{plain:o,light:n,en:d,zh:a,words:r,codes:c.split(
-" ")}})),R=z.flat(),S=new Map(R.map(i=>[i.plain,i]));function f({plain:i,light:t},o){return o&&t?t.replace(/\u{1f3fb}/gu,String.fromCodePoint(127994+o)):i}function q(i){let t=i.toLowerCase().split(/[\s:_]+/).
-filter(Boolean),o=t.join(" "),n=t.map(a=>/^[!-~]/.test(a)?` ${a}`:a),d=({en:a,zh:l,words:c,codes:r})=>r.includes(i)?-1:a.toLowerCase()===o||l===o?0:` ${a} `.includes(` ${o} `)?1:t.every(m=>c.includes(
-` ${m} `))?2:3;return R.filter(({words:a})=>n.every(l=>a.includes(l))).sort((a,l)=>d(a)-d(l))}var V=12;async function Z(i){let{tone:t=0}=await i.get("emoji")??{};return o=>q(o).slice(0,V).map(n=>({emoji:f(
-n,t),name:/^[!-~]/.test(o)?n.en:n.zh}))}var s=v(G(),1),p=8,W=["\u{1F600}","\u{1F44B}","\u{1F43B}","\u{1F34E}","\u{1F697}","\u26BD","\u{1F4A1}","\u{1F523}","\u{1F3C1}"],D=S.get("\u270B");function me({anchor:i,onPick:t,onClose:o}){let n=N(),{
-recent:d,tone:a,setTone:l,remember:c}=L(),[r,m]=(0,g.useState)(""),[w,b]=(0,g.useState)(!1),k=(0,g.useRef)(null),y=(0,g.useRef)(null),u=r.trim()!=="",_=(0,g.useMemo)(()=>u?q(r):d.flatMap(e=>S.get(e)??
-[]),[u,r,d]),j=C(e=>{c(e.plain),t(f(e,a)),o()}),U=e=>{if(!P(e)){if(e.key==="ArrowDown")y.current?.querySelector("button")?.focus();else if(e.key==="Enter"&&u&&_[0])j(_[0]);else if(e.key==="Escape")o();else
-return;e.preventDefault()}},H=e=>{e.key.startsWith("Arrow")?(e.preventDefault(),($(e.target,e.key)??(e.key==="ArrowUp"?k.current:null))?.focus()):/^\S$/.test(e.key)&&!e.ctrlKey&&!e.metaKey&&k.current?.
-focus()};return(0,s.jsx)(B,{label:n.emoji,anchor:i,className:"qr-emojis",onClose:o,children:(0,s.jsxs)("div",{onClick:e=>e.stopPropagation(),onKeyDown:e=>e.stopPropagation(),children:[(0,s.jsxs)("div",
-{className:"qr-emojis-bar",children:[(0,s.jsxs)("label",{className:"qr-search",children:[(0,s.jsx)(I,{name:"search"}),(0,s.jsx)("input",{ref:k,type:"search","aria-label":n.searchEmoji,placeholder:n.searchEmoji,
-value:r,onChange:({target:e})=>{m(e.value),y.current&&(y.current.scrollTop=0)},onKeyDown:U})]}),(0,s.jsx)("button",{type:"button","aria-label":n.skinTone,title:n.skinTone,"aria-expanded":w,onClick:()=>b(
-!w),children:f(D,a)})]}),(0,s.jsx)("div",{className:"qr-emojis-bar qr-emojis-tabs",children:w?n.skinTones.map((e,h)=>(0,s.jsx)("button",{type:"button","aria-label":e,title:e,"aria-pressed":h===a,onClick:()=>{
-l(h),b(!1),k.current?.focus()},children:f(D,h)},e)):n.emojiGroups.map((e,h)=>(0,s.jsx)("button",{type:"button","aria-label":e,title:e,disabled:u,onClick:()=>Y([...y.current.children].at(h-z.length)),children:W[h]},
-e))}),(0,s.jsxs)("div",{ref:y,className:"qr-emojis-list",onKeyDown:H,children:[_.length>0?(0,s.jsx)(J,{title:u?n.results:n.recentEmoji,emojis:_,tone:a,onPick:j}):u&&(0,s.jsx)("p",{className:"qr-hint",
-role:"status",children:n.noEmoji}),!u&&z.map((e,h)=>(0,s.jsx)(J,{title:n.emojiGroups[h],emojis:e,tone:a,onPick:j},h))]})]})})}var J=(0,g.memo)(function({title:t,emojis:o,tone:n,onPick:d}){let a=(0,g.useContext)(
-T)??navigator.language,l=/^zh\b/i.test(a)?"zh":"en",c=Math.ceil(o.length/p);return(0,s.jsxs)("div",{role:"group","aria-label":t,children:[(0,s.jsx)("small",{"aria-hidden":!0,children:t}),(0,s.jsx)("di\
-v",{style:{aspectRatio:`${p} / ${c}`},children:o.map((r,m)=>(0,s.jsx)("button",{type:"button",tabIndex:m===0?0:-1,"aria-label":r[l],title:r[l],onClick:()=>d(r),children:f(r,n)},r.plain))})]})});function Y(i){
-i.parentElement.scrollTop=i.offsetTop,i.querySelector("button")?.focus({preventScroll:!0})}function $(i,t){let o=b=>[...b?.querySelectorAll("button")??[]],n=({length:b})=>Math.floor((b-1)/p)*p,d=i.closest(
-"[role=group]"),a=o(d),l=o(d?.previousElementSibling),c=o(d?.nextElementSibling),r=a.indexOf(i),m=r%p;if(t==="ArrowUp")return a[r-p]??l[n(l)+m]??l.at(-1);if(t==="ArrowDown")return r<n(a)?a[r+p]??a.at(
--1):c[m];let w=getComputedStyle(i).direction==="rtl";return t==="ArrowRight"!==w?a[r+1]??c[0]:a[r-1]??l.at(-1)}export{me as EmojiPicker,Z as emojiSuggester};
+\u{1F3F4}\u{E0067}\u{E0062}\u{E0077}\u{E006C}\u{E0073}\u{E007F}||flag: Wales|\u65D7: \u5A01\u5C14\u58EB|gbwls|wales`];var h=g.map(o=>o.split(`
+`).map(n=>{let[a="",i="",r="",e="",t,l=""]=n.split("|"),s=` ${a} ${r} ${e} ${t} ${l.replaceAll("_"," ")} `.toLowerCase().replace(/[:,“”]/g,"");return{plain:a,light:i,en:r,zh:e,words:s,codes:l.split(
+" ")}})),d=h.flat(),y=new Map(d.map(o=>[o.plain,o]));function u(o){let n=o.toLowerCase().split(/[\s:_]+/).filter(Boolean),a=n.join(" "),i=n.map(e=>/^[!-~]/.test(e)?` ${e}`:e),r=({en:e,zh:t,words:l,codes:s})=>s.
+includes(o)?-1:e.toLowerCase()===a||t===a?0:` ${e} `.includes(` ${a} `)?1:n.every(m=>l.includes(` ${m} `))?2:3;return d.filter(({words:e})=>i.every(t=>e.includes(t))).sort((e,t)=>r(e)-r(t))}var p=12;async function k(o){
+let{tone:n=0}=await o.get("emoji")??{};return{suggest:a=>u(a).slice(0,p).map(i=>({emoji:c(i,n),name:/^[!-~]/.test(a)?i.en:i.zh})),byCode(a){let i=d.find(({codes:r})=>r.includes(a));return i&&c(i,n)}}}export{y as byPlain,k as emojiFinder,h as groups,u as searchEmoji};
 /*! Emoji names from Emojibase (MIT, Miles Johnson) and Unicode CLDR (Unicode-3.0). */

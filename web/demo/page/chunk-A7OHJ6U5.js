@@ -1,3 +1,0 @@
-// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).
-import{a as n}from"./chunk-XM55P32L.js";import{c as o}from"./chunk-4DRJASI4.js";var r=o(n(),1),t=class extends r.Component{state={};static getDerivedStateFromError(){return{failed:!0}}static getDerivedStateFromProps({version:e},a){return e===a.version?null:{version:e,failed:!1}}render(){
-return this.state.failed?this.props.fallback:this.props.children}};export{t as a};

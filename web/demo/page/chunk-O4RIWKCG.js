@@ -1,0 +1,2 @@
+// Built from web/demo/src by "make web-generate". It includes @bufbuild/protobuf (Apache-2.0 and BSD-3-Clause), livekit-client (Apache-2.0), React, virtua, react-markdown, yet-another-react-lightbox and their dependencies (MIT and ISC), and emoji names from Emojibase (MIT) and Unicode CLDR (Unicode-3.0).
+function i({plain:e,light:r},o){return o&&r?r.replace(/\u{1f3fb}/gu,String.fromCodePoint(127994+o)):e}export{i as a};
