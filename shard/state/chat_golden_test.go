@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"CreateConversation.FindOnly", "CreateConversation.Private", "UpdateConversation.Private", "CreateTopic.Private", "SetProfile.Private", "OpenPair.FindOnly", "ChatUpdate.Shown", "ChatPreview.Properties", "ChatSettings.draftWritten", "SetChats.DraftWritten", "File.imported", "Invite.declinedAt", "InviteUsers.Decliners", "Contact.Declined", "relationshipSide.declined", "MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"CreateConversation.FindOnly", "CreateConversation.Private", "UpdateConversation.Private", "CreateTopic.Private", "SetProfile.Private", "OpenPair.FindOnly", "ChatUpdate.Shown", "ChatPreview.Properties", "ChatSettings.draftWritten", "SetChats.DraftWritten", "File.imported", "Invite.declinedAt", "InviteUsers.Decliners", "Contact.Declined", "relationshipSide.declined", "MemberMore.Options", "Standing.Options", "MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "topicSettings.joinedSeq", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -89,7 +89,7 @@ func chatCommands() []kernel.Command {
 		&CreateConversation{ID: "tea", FindOnly: true, Private: *full(&[]Property{}), More: &Founding{Template: TemplateManaged}},
 		&UpdateConversation{ID: "tea", Private: *full(&PropertyChange{})}, &CreateTopic{Community: "tea", Private: *full(&[]Property{})},
 		&SetProfile{User: "ann", Private: *full(&PropertyChange{})}, &OpenPair{User: "ann", Other: "bob", FindOnly: true},
-		full(&ImportFile{}),
+		full(&ImportFile{}), importRecordsExample(),
 	}
 }
 
@@ -117,6 +117,7 @@ func chatRows() []encodable {
 		full(&Cleanup{}), full(&Cleaned{}), &ChatRow{ChatSettings: ChatSettings{draftWritten: 7}},
 		&privateProperties{*full(&[]Property{})}, &Charter{Template: TemplateManaged},
 		&File{imported: true},
+		full(&recordMarker{}), full(&recordUndo{}), full(&importProgress{}), &topicSettings{joinedSeq: 7},
 	}
 }
 
@@ -145,6 +146,8 @@ func TestChatForms(t *testing.T) {
 	message := full(&Message{})
 	fmt.Fprintf(&all, "info: %x\nmember: %x\nmessage: %x\nban: %x\npair: %s\n",
 		appendInfo(nil, info), appendMember(nil, member), appendMessage(nil, message), banned.encode(nil), PairOf("tom", "ann"))
+	fmt.Fprintf(&all, "imported head: %x\nimported entry: %x\nimported id: %x\nimported cursor: %x\n", appendHead(nil, &head{imported: *full(&importProgress{})}),
+		appendEntryRow(nil, &Entry{Kind: EntryCreated, imported: true}), appendImportedWith(nil, 7, full(&recordMarker{})), cursorRow{Read: 7, imported: true}.encode(nil))
 	gotInfo, _ := decodeInfo(appendInfo(nil, info))
 	gotMember, _ := decodeMember(member.User, appendMember(nil, member))
 	gotMessage, _ := decodeMessage("tea", message.Seq, appendMessage(nil, message))

@@ -71,8 +71,12 @@ func (r *conversationImport) store(x *recordImport) RecordOutcome {
 	}
 }
 
-// compareOnly handles the record of a direct chat or the like that was created here. It keeps its own settings.
+// compareOnly handles the record of a direct chat or the like that was created here. It keeps its own settings, except
+// that an empty one loses its preset's retention, which would delete its history.
 func (r *conversationImport) compareOnly(x *recordImport) RecordOutcome {
+	if c := x.conv; x.t != nil && c.head.seq == 0 && c.head.flags&headRetains == 0 && c.info.Policy.RetentionMillis == defaultRetentionMillis {
+		c.info.Policy.RetentionMillis, x.written = 0, true
+	}
 	if r.Policy == nil && x.digest(r.details()) == x.digest(x.conv.details(x.r)) {
 		return unchanged()
 	}

@@ -84,6 +84,12 @@ func (r *messageImport) add(x *recordImport) RecordOutcome {
 	if outcome.stops() {
 		return outcome
 	}
+	if retention := x.conv.info.Policy.RetentionMillis; retention != 0 && !r.Deleted && max(int64(r.Time), x.conv.head.timestamp)+retention <= x.r.Now() {
+		if !x.conv.head.imported.Records {
+			return refused("it is older than the retention that its conversation has here: raise that, and import it again")
+		}
+		outcome.note("it is older than the retention of its conversation, which will delete it")
+	}
 	if outcome.Import = ImportAdded; r.Deleted {
 		outcome.Import = ImportThere // no user sees a placeholder
 	}
@@ -92,9 +98,6 @@ func (r *messageImport) add(x *recordImport) RecordOutcome {
 	m.Timestamp = max(m.Brought, x.conv.head.timestamp)
 	r.fill(x, m, &outcome)
 	r.linkThread(x, m, &outcome)
-	if retention := x.conv.info.Policy.RetentionMillis; retention != 0 && !r.Deleted && m.Timestamp+retention <= x.r.Now() {
-		outcome.note("it is older than the retention of its conversation, which will delete it")
-	}
 	if older { // it must not become the chat's preview
 		m.changeMore().Traits |= TraitUnlisted | TraitUncounted
 	}
@@ -146,13 +149,17 @@ func (r *messageImport) append(x *recordImport, m *Message) {
 
 // attach assigns the message its uploaded files, and starts its timers.
 func (r *messageImport) attach(x *recordImport, m *Message) {
-	for _, file := range r.Files {
-		if ids := []string{file.ID}; len(m.Body) > 0 && x.conv.checkFiles(x.t, ids, m.Seq).Refusal == kernel.None {
-			x.conv.attachFiles(x.t, ids, m.Seq)
-		}
-	}
+	r.attachFiles(x, m)
 	if m.Is(TraitDisappearing) || m.Is(TraitPoll) && !m.More.Poll.Closed {
 		x.conv.setMessageTimers(x.t, m)
+	}
+}
+
+func (r *messageImport) attachFiles(x *recordImport, m *Message) {
+	for _, file := range r.Files {
+		if ids := []string{file.ID}; x.t != nil && len(m.Body) > 0 && x.conv.checkFiles(x.t, ids, m.Seq).Refusal == kernel.None {
+			x.conv.attachFiles(x.t, ids, m.Seq)
+		}
 	}
 }
 
@@ -210,7 +217,11 @@ func (x *recordImport) stateDigest(m *Message) uint64 {
 func (r *messageImport) update(x *recordImport, old *Message) RecordOutcome {
 	key, source, here := r.mergeKey(), x.digest(r), x.stateDigest(old)
 	_, marker := loadImportedRow(x.r, x.scope, old.ID)
-	if r.Deleted && old.Deleted || source == marker.Source && here == marker.Stored {
+	if r.Deleted && old.Deleted {
+		return unchanged()
+	}
+	if source == marker.Source && here == marker.Stored {
+		r.attachFiles(x, old) // their content may have been missing before
 		return unchanged()
 	}
 	next, outcome := r.replacement(x, old)
@@ -327,14 +338,14 @@ func (r *messageImport) restoreIndexes(x *recordImport, old, next *Message) {
 	}
 	if next.Is(TraitThreadReply) && len(next.Targets) == 0 {
 		t.Put(replyKey(c.scope, next.More.ThreadSeq, next.Seq), encodeRow(&replyRow{Counted: true}))
-		if root := loadMessage(t, c.scope, next.More.ThreadSeq); root != nil && root.Is(TraitThreadRoot) {
-			root.changeMore().Summary.Replies++
+		if root := loadMessage(t, c.scope, next.More.ThreadSeq); root != nil && !root.Deleted {
+			c.summarizeThread(t, root)
 			c.writeSummary(t, root)
 		}
 	}
 }
 
-// summarizeThread computes the summary of a root that had lost it with its deletion.
+// summarizeThread computes the summary of a root from the index of its replies.
 func (c *conversation) summarizeThread(t *txn, root *Message) {
 	var summary ThreadSummary
 	prefix := asideKey(c.scope, root.Seq, asideReply)

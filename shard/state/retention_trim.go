@@ -139,6 +139,9 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	trimExceptions(t, c, users, upto)
 	trimDays(t, c, days, upto)
 	c.recordTrimmed(t, trimmed)
+	if c.head.imported.Last > floor {
+		deleteRows(t, c, tableRecordMarker, 0, uint64(upto)+1)
+	}
 	deleteBetween(t, undoKey(c.scope, UndoMessage), undoKey(c.scope, UndoMessage, uint64(upto)+1))
 	c.head.floorSeq, c.head.floorOffset, c.head.floorCount = upto, last.Offset, last.Count
 	c.head.gaps = c.head.gaps.since(last.Offset)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/jsonop"
@@ -46,6 +47,9 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 	s.writeCalls()
 	s.writeObjects()
 	s.writeSearchFilter()
+	if level >= LevelOf(kindImportRecords) {
+		s.writeImportedRecords()
+	}
 	if level >= LevelOf(kindAppendAudit) {
 		s.done("", &AppendAudit{Entries: []AuditEntry{sampleAuditEntry(AuditBackEnd, s.stamp)}})
 	}
@@ -70,6 +74,16 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 	}
 	s.done(forgotten, &BlockConversation{User: forgotten, Conversation: "other"}) // stays in the outbox
 	return s
+}
+
+// writeImportedRecords imports a conversation, and then overwrites a message.
+func (s *rowScenario) writeImportedRecords() {
+	s.conversations = append(s.conversations, "moved")
+	for _, text := range []string{"first", "second"} {
+		s.done("", &ImportRecords{Conversation: "moved", Import: 1, Records: []format.Record{
+			&format.Conversation{}, &format.Message{ID: "m1", From: forgotten, Time: format.Time(s.stamp), Body: []byte(text)}, &format.Member{User: forgotten},
+		}})
+	}
 }
 
 // storeDirtyChats updates the members' rows and inboxes as a leader would, and leaves the marks.
