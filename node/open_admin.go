@@ -57,7 +57,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		AppSettings: admin.NewAppSettings(n.meta, apps, host, wall, admin.SettingEffects{CheckProvider: n.providers.Check, AwaitNewSinks: n.delivery.AwaitNewSinks}),
 		Keys:        admin.NewAppKeys(n.meta, wall),
 		Import:      admin.NewImport(n.meta, admin.NewImportHost(host, n.dispatcher.Files, n.erase, n.shardClient.Go)),
-		Export:      admin.NewAppExport(n.table, host.Queries(), host),
+		Export:      admin.NewAppExport(n.table, host.Queries(), host, host),
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
 		Reports:     admin.NewReports(host.reports(), host, &serverapi.Server{Dispatcher: n.dispatcher}),

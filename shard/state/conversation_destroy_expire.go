@@ -150,6 +150,8 @@ func (c *conversation) deleteTables(t *txn) {
 		case action == deleteAsRange, action == deleteIfImported && c.info.Brought != 0:
 			t.DeleteRange(prefix, kernel.PrefixEnd(prefix))
 		case byte(table) == tableMerged && c.hasHolds(t): // these rows are deleted with their files
+		case byte(table) == tableRecordMarker:
+			c.deleteRecordMarkers(t)
 		case action == deleteIfPresent:
 			deleteAll(t, prefix)
 		case action == deleteLast:

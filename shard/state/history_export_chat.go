@@ -63,7 +63,7 @@ func chatRecordOf(r kernel.Reader, conv *conversation, m *Member, now int64, kno
 	if c.Notify = own.notifyName(); own.Muting.Until > now {
 		c.QuietUntil = format.Time(own.Muting.Until)
 	}
-	for _, seq := range slices.Sorted(maps.Keys(loadHidden(r, conv.scope, m, more.ClearedSeq))) {
+	for _, seq := range slices.Sorted(maps.Keys(loadHidden(r, conv.scope, m, 0))) {
 		if message := loadMessage(r, conv.scope, seq); message != nil && known(message) {
 			c.HiddenMessages = append(c.HiddenMessages, message.ID)
 		}

@@ -40,11 +40,8 @@ func historyOfJoinRequest(x *historyRow) {
 }
 
 func joinRequestRecordOf(in format.InConversation, user wire.UserID, a *Application) *format.JoinRequest {
-	r := &format.JoinRequest{
-		InConversation: in, User: user, Text: a.Text, Time: format.Time(a.Asked), Decided: format.Time(a.Decided), Accepted: a.Accepted, Reason: a.Reason,
+	return &format.JoinRequest{
+		InConversation: in, User: user, Text: a.Text, Time: format.Time(a.Asked), Decided: format.Time(a.Decided), Accepted: a.Accepted,
+		By: unlessErased(a.By), Reason: a.Reason,
 	}
-	if a.By != Erased {
-		r.By = a.By
-	}
-	return r
 }

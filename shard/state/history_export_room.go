@@ -2,9 +2,6 @@ package state
 
 import "github.com/quorate/quorate/internal/importer/format"
 
-// writerNames are the values of [format.RoomSettings.Writers], indexed by [Who].
-var writerNames = []string{WhoApp: "app", WhoOwner: "owner", WhoManager: "manager", WhoMember: "member"} //nolint:gochecknoglobals // a lookup table
-
 func historyOfRoomSettings(x *historyRow) {
 	if r := roomSettingsRecordOf(x.inConversation(), loadRoomSettings(x.rows, x.conv)); r != nil {
 		x.add(r)
@@ -18,7 +15,7 @@ func roomSettingsRecordOf(in format.InConversation, s roomSettings) *format.Room
 	}
 	r := &format.RoomSettings{InConversation: in, MessagesPerSecond: s.Budget}
 	if s.HasWriters {
-		r.Writers = writerNames[s.Writers]
+		r.Writers = recordWho.name(s.Writers)
 	}
 	return r
 }

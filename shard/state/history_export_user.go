@@ -12,8 +12,8 @@ import (
 //
 //nolint:gochecknoglobals // lookup tables
 var (
-	befriendNames = []string{BefriendApproval: "", BefriendAnyone: "anyone", BefriendNobody: "nobody"}
-	audienceNames = []string{AudienceEverybody: "", AudienceFriends: "friends", AudienceNobody: "nobody"}
+	befriendNames = enumNames[Befriend]{BefriendApproval: "", BefriendAnyone: "anyone", BefriendNobody: "nobody"}
+	audienceNames = enumNames[Audience]{AudienceEverybody: "", AudienceFriends: "friends", AudienceNobody: "nobody"}
 
 	broadcastCursorNames = map[string]wire.ConversationID{"begin": PlaceBegin, "delivered": PlaceHanded}
 )

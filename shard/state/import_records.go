@@ -83,6 +83,44 @@ const (
 	recordReceipt
 	recordRead
 	recordPolicy // the policy in a conversation's record, which is merged separately
+
+	recordUser
+	recordFriend
+	recordFriendRequest
+	recordBlock
+	recordConversationBlock
+	recordBroadcastCursor
+	recordChatEntry
+	recordChat
+	recordInviteLink
+	recordInvitation
+	recordJoinRequest
+	recordRoomSettings
+	recordAttribute
+	recordCounter
+	recordScheduled
+	recordMerged
+
+	// The parts of records: see import_records_part.go.
+	recordUserName
+	recordUserAvatar
+	recordUserProperties
+	recordUserPrivate
+	recordUserPrivacy
+	recordUserStatus
+	recordUserBan
+	recordUserFolders
+	recordUserFriendLists
+	recordChatPinned
+	recordChatMarks
+	recordChatDraft
+	recordChatFolders
+	recordChatNotify
+	recordChatQuiet
+	recordChatArchived
+	recordChatCleared
+	recordChatHidden
+	recordContactNotes
 )
 
 // recordTable has the types of record that a shard stores. If two rows have the same type of package format, commands
@@ -102,6 +140,43 @@ var recordTable = [...]recordType{
 	recordReceipt:      recordTypeOf(func(r *format.Receipt) importedRecord { return (*receiptImport)(r) }),
 	recordRead:         recordTypeOf(func(r *format.Read) importedRecord { return (*readImport)(r) }),
 	recordPolicy:       recordTypeOf(func(r *format.Conversation) importedRecord { return (*policyImport)(r) }),
+
+	recordUser:              recordTypeOf(func(r *format.User) importedRecord { return (*userImport)(r) }),
+	recordFriend:            recordTypeOf(func(r *format.Friend) importedRecord { return (*friendImport)(r) }),
+	recordFriendRequest:     recordTypeOf(func(r *format.FriendRequest) importedRecord { return (*friendRequestImport)(r) }),
+	recordBlock:             recordTypeOf(func(r *format.Block) importedRecord { return (*blockImport)(r) }),
+	recordConversationBlock: recordTypeOf(func(r *format.ConversationBlock) importedRecord { return (*conversationBlockImport)(r) }),
+	recordBroadcastCursor:   recordTypeOf(func(r *format.BroadcastCursor) importedRecord { return (*broadcastCursorImport)(r) }),
+	recordChatEntry:         recordTypeOf(func(r *format.ChatEntry) importedRecord { return (*chatEntryImport)(r) }),
+	recordChat:              recordTypeOf(func(r *format.Chat) importedRecord { return (*chatImport)(r) }),
+	recordInviteLink:        recordTypeOf(func(r *format.InviteLink) importedRecord { return (*inviteLinkImport)(r) }),
+	recordInvitation:        recordTypeOf(func(r *format.Invitation) importedRecord { return (*invitationImport)(r) }),
+	recordJoinRequest:       recordTypeOf(func(r *format.JoinRequest) importedRecord { return (*joinRequestImport)(r) }),
+	recordRoomSettings:      recordTypeOf(func(r *format.RoomSettings) importedRecord { return (*roomSettingsImport)(r) }),
+	recordAttribute:         recordTypeOf(func(r *format.Attribute) importedRecord { return (*attributeImport)(r) }),
+	recordCounter:           recordTypeOf(func(r *format.Counter) importedRecord { return (*counterImport)(r) }),
+	recordScheduled:         recordTypeOf(func(r *format.Scheduled) importedRecord { return (*scheduledImport)(r) }),
+	recordMerged:            recordTypeOf(func(r *format.MergedMessage) importedRecord { return (*mergedImport)(r) }),
+
+	recordUserName:        partTypeOf[format.User]((*userImport)(nil), recordUserName),
+	recordUserAvatar:      partTypeOf[format.User]((*userImport)(nil), recordUserAvatar),
+	recordUserProperties:  partTypeOf[format.User]((*userImport)(nil), recordUserProperties),
+	recordUserPrivate:     partTypeOf[format.User]((*userImport)(nil), recordUserPrivate),
+	recordUserPrivacy:     partTypeOf[format.User]((*userImport)(nil), recordUserPrivacy),
+	recordUserStatus:      partTypeOf[format.User]((*userImport)(nil), recordUserStatus),
+	recordUserBan:         partTypeOf[format.User]((*userImport)(nil), recordUserBan),
+	recordUserFolders:     partTypeOf[format.User]((*userImport)(nil), recordUserFolders),
+	recordUserFriendLists: partTypeOf[format.User]((*userImport)(nil), recordUserFriendLists),
+	recordChatPinned:      partTypeOf[format.ChatEntry]((*chatEntryImport)(nil), recordChatPinned),
+	recordChatMarks:       partTypeOf[format.ChatEntry]((*chatEntryImport)(nil), recordChatMarks),
+	recordChatDraft:       partTypeOf[format.ChatEntry]((*chatEntryImport)(nil), recordChatDraft),
+	recordChatFolders:     partTypeOf[format.ChatEntry]((*chatEntryImport)(nil), recordChatFolders),
+	recordChatNotify:      partTypeOf[format.Chat]((*chatImport)(nil), recordChatNotify),
+	recordChatQuiet:       partTypeOf[format.Chat]((*chatImport)(nil), recordChatQuiet),
+	recordChatArchived:    partTypeOf[format.Chat]((*chatImport)(nil), recordChatArchived),
+	recordChatCleared:     partTypeOf[format.Chat]((*chatImport)(nil), recordChatCleared),
+	recordChatHidden:      partTypeOf[format.Chat]((*chatImport)(nil), recordChatHidden),
+	recordContactNotes:    recordTypeOf(func(r *format.Friend) importedRecord { return (*contactNotesImport)(r) }),
 }
 
 // convertRecord returns nil for a type of record that no shard stores.

@@ -27,7 +27,7 @@ func (r *messageImport) fields(f *fieldCodec) {
 	f.times(&r.Time, &r.Edited, &r.Disappears, &r.ValidUntil)
 	listField(f, &r.Mentions)
 	listField(f, &r.Targets)
-	structsField(f, &r.Files, func(file *format.File) { idField(f, &file.ID) })
+	fileIDsField(f, &r.Files)
 	optionalField(f, &r.Poll, func(p *format.Poll) {
 		f.flags(&p.Multiple, &p.Anonymous, &p.Closed)
 		f.values(&p.Question)

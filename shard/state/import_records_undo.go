@@ -180,7 +180,8 @@ func (w *ledgerWalk) visitRecordUndo(s kernel.Scope, rest, value []byte) []byte 
 func recordRowBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	var row recordUndo
 	key, id := splitRecordKey(o.rest)
-	return o.User == user || key.user == user || id != 0 && decodeRow(value, &row) == nil && slices.Contains(row.Users, user)
+	return o.User == user || key.user == user || key.seq == aboutRelationship && key.rest == string(user) ||
+		id != 0 && decodeRow(value, &row) == nil && slices.Contains(row.Users, user)
 }
 
 // exportRecordUndo exports the user's own former records. A marker holds only hashes of rows that are exported anyway.

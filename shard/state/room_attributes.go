@@ -59,14 +59,19 @@ func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
 	if spent != nil {
 		spent.save(t, conv)
 	}
+	return kernel.Result{Offset: conv.writeAttributes(t, h.Actor, changes), Timestamp: t.Stamp}
+}
+
+// writeAttributes stores and logs a user's changes.
+func (c *conversation) writeAttributes(t *txn, by wire.UserID, changes extensionList) wire.Offset {
 	for _, a := range changes {
-		if key := conv.scope.Name(nil, tableAttribute, a.Key); a.Removed {
+		if key := c.scope.Name(nil, tableAttribute, a.Key); a.Removed {
 			t.Delete(key)
 		} else {
-			t.Put(key, encodeRow(&extensionRow{a, h.Actor}))
+			t.Put(key, encodeRow(&extensionRow{a, by}))
 		}
 	}
-	return kernel.Result{Offset: conv.appendRoomEntry(t, h.Actor, EntryAttributes, &changes), Timestamp: t.Stamp}
+	return c.appendRoomEntry(t, by, EntryAttributes, &changes)
 }
 
 // check refuses a malformed change, and one whose expected version differs from the stored version.

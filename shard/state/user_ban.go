@@ -69,6 +69,8 @@ func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
 	u := t.user(h.App, c.User)
 	if c.Unban {
 		dropCleanup(t, u.scope)
+	} else {
+		confirmImported(t, u.scope, tableUserRecordMarker, recordKey{number: recordUserBan})
 	}
 	if u.head.Banned == !c.Unban && u.head.Ban == ban {
 		return kernel.Result{Existed: true, Timestamp: t.Stamp}

@@ -39,6 +39,7 @@ func (c *BlockConversation) apply(t *txn, _ *kernel.Header) kernel.Result {
 	key := u.scope.Name(nil, tableUserBlock, string(c.Conversation))
 	row := t.blockRow(key)
 	if row.Blocked == !c.Unblock {
+		c.confirm(t, u.scope)
 		return kernel.Result{Existed: true, Offset: wire.Offset(row.Version)}
 	}
 	o := kernel.OutboxRow{
@@ -58,6 +59,7 @@ func (c *BlockConversation) apply(t *txn, _ *kernel.Header) kernel.Result {
 	} else {
 		u.head.Blocks++
 	}
+	c.confirm(t, u.scope)
 	offset := u.append(t, e)
 	u.write(t)
 	row = blockRow{Version: uint64(offset), Blocked: !c.Unblock}
@@ -65,6 +67,13 @@ func (c *BlockConversation) apply(t *txn, _ *kernel.Header) kernel.Result {
 	o.Version = row.Version
 	t.Note(&o)
 	return kernel.Result{Offset: offset, Timestamp: t.Stamp}
+}
+
+// confirm keeps an import from lifting a block that the user has made here too.
+func (c *BlockConversation) confirm(t *txn, user kernel.Scope) {
+	if !c.Unblock {
+		confirmImported(t, user, tableUserRecordMarker, conversationBlockKey(c.Conversation))
+	}
 }
 
 // blockRow reads the user's or the conversation's copy of a block. It returns the zero value if there has never been a

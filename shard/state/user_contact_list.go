@@ -84,6 +84,7 @@ func applyRelationship(t *txn, o *kernel.OutboxRow) bool {
 			remarkChanged(t, u.scope, c.User)
 		}
 		c.Remark, c.Labels, c.Properties = "", nil, nil
+		forgetImportedNotes(t, u.scope, c.User)
 	}
 	if c.Blocks && was&RelationBlocked == 0 {
 		stopCallsOf(t, u.scope, c.User)

@@ -129,6 +129,9 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Deed == DeedRefuse && t.AtLevel(cooldownLevel) {
 		other.declined = t.Stamp
 	}
+	if c.Deed == DeedBlock {
+		confirmImported(t, t.Scope, tableRecordMarker, relationshipKey(recordBlock, c.User, c.Other))
+	}
 	result := kernel.Result{More: own.Asks != nil, Existed: b == was}
 	if result.Existed {
 		return result

@@ -72,7 +72,7 @@ type ContactNotes struct {
 	Properties Properties `json:"properties,omitempty"` // The user's private data about the other user.
 }
 
-// Friend makes two users friends. A deletion removes the friend from this user's list only.
+// Friend makes two users friends. A deletion also ends the other direction, unless that has a record of its own.
 type Friend struct {
 	OfUser
 	Friend wire.UserID `json:"friend" history:"key"` // The other user's id.

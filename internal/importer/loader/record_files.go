@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"mime"
@@ -32,12 +33,14 @@ const (
 	filesPerQuery            = 100
 )
 
-// HistoryHost is a [Host] that can import the files and the erasures of the history format.
+// HistoryHost is a [Host] that can import the files, push devices and erasures of the history format.
 type HistoryHost interface {
 	// StoredFiles returns the message elements of the complete files, by id. The conversation need not exist.
 	StoredFiles(ctx context.Context, app wire.AppID, in wire.ConversationID, ids []string) (map[string]*pb.Element, error)
-	// EraseUser erases a user, and then calls finish.
-	EraseUser(ctx context.Context, app wire.AppID, user wire.UserID, finish func(context.Context) error) error
+	// EraseUser erases a user.
+	EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) error
+	// DeviceColumns checks a push device, and returns the columns of its object.
+	DeviceColumns(d *format.Device) (map[string]json.RawMessage, error)
 }
 
 // FileUpload describes the content of one file of a record.

@@ -26,6 +26,14 @@ func (l *recordLine) removeErased(erased userSet) {
 		l.erased = slices.ContainsFunc(r.Users, erased.has)
 	case *format.Ban:
 		l.erased, r.Reason = erased[r.User], ""
+	case *format.JoinRequest:
+		if l.erased = erased[r.User]; erased[r.By] {
+			r.Reason = ""
+		}
+	case *format.MergedMessage:
+		l.erased = erased[r.From] || erased[r.By] || erased[r.Author]
+	case *format.Scheduled:
+		l.erased, r.Mentions = erased[r.From], slices.DeleteFunc(r.Mentions, erased.has)
 	default:
 		l.erased = true
 	}
@@ -51,9 +59,22 @@ func namesUser(r format.Record, users userSet) (found bool) {
 
 // prepare converts a record to the form that [state.ImportRecords] needs. Its files must be resolved.
 func (l *recordLine) prepare() {
-	if m, ok := l.record.(*format.Message); ok {
-		l.composeBody(m)
+	switch r := l.record.(type) {
+	case *format.Message:
+		l.composeBody(r)
+	case *format.MergedMessage:
+		r.Files = filesNamed(r.ContentType, r.Body)
+	case *format.Scheduled:
+		r.Files = filesNamed(r.ContentType, r.Body)
 	}
+}
+
+// filesNamed returns the ids of the uploads and the merged files that a body names.
+func filesNamed(contentType string, body []byte) (files []format.File) {
+	for _, id := range protocol.FileIDs(contentType, body) {
+		files = append(files, format.File{ID: id})
+	}
+	return files
 }
 
 // composeBody moves a message's content into Body, and leaves in Files only the ids that the body names. The inverse is
@@ -77,10 +98,7 @@ func (l *recordLine) composeBody(m *format.Message) {
 	if m.Custom != "" {
 		m.CustomBytes = []byte(m.Custom)
 	}
-	m.Files = nil
-	for _, id := range protocol.FileIDs(m.ContentType, m.Body) {
-		m.Files = append(m.Files, format.File{ID: id})
-	}
+	m.Files = filesNamed(m.ContentType, m.Body)
 }
 
 func (l *recordLine) composeElements(m *format.Message) {

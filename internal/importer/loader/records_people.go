@@ -1,10 +1,125 @@
 package loader
 
-import "context"
+import (
+	"context"
+	"errors"
+	"slices"
 
-// peopleRecords decides the lines whose root is a user.
-func (t *taking) peopleRecords(_ context.Context, _ *Batch, lines []*recordLine, _ userSet) {
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+var errNoHistoryHost = wire.Errorf(wire.CodeInvalid, "", "this node cannot import devices and erasures")
+
+// peopleRecords decides the lines whose root is a user. It adds the users whom it erases to the set.
+//
+// A friend or a friend request has two homes: the slot of the users' direct chat has the relationship, and the user's
+// own slot has their notes. The notes follow the relationship. For a deletion they go first, so that an undo finds them.
+func (t *taking) peopleRecords(ctx context.Context, b *Batch, lines []*recordLine, erased userSet) {
+	t.eraseUsers(ctx, b, lines, erased)
+	var own, ties, devices []*recordLine
 	for _, l := range lines {
-		l.refuse("this release does not import records about users")
+		_, isDevice := l.record.(*format.Device)
+		switch {
+		case l.decided():
+		case namesUser(l.record, erased) && l.record.IsDeleted():
+			l.outcome.Import = state.ImportThere
+		case namesUser(l.record, erased):
+			l.erased = true
+			l.refuse(DeletedHere)
+		case isDevice:
+			devices = append(devices, l)
+		case pairOf(l.record) != "":
+			ties = append(ties, l)
+		default:
+			own = append(own, l)
+		}
 	}
+	t.proposeByRoot(ctx, b, own, format.Record.Root)
+	t.contactNotes(ctx, b, ties, func(l *recordLine) bool { return l.record.IsDeleted() })
+	t.proposeByRoot(ctx, b, ties, func(r format.Record) format.Root { return format.Root{Conversation: pairOf(r)} })
+	t.contactNotes(ctx, b, ties, func(l *recordLine) bool {
+		return !l.record.IsDeleted() && !l.again && l.outcome.Import != state.ImportKept && l.outcome.Import != state.ImportRefused
+	})
+	t.devices(ctx, b, devices)
+}
+
+// pairOf returns the id of the direct chat whose slot stores a record about two users, or "" for another record.
+func pairOf(r format.Record) wire.ConversationID {
+	switch r := r.(type) {
+	case *format.Friend:
+		return state.PairOf(r.User, r.Friend)
+	case *format.FriendRequest:
+		return state.PairOf(r.User, r.To)
+	case *format.Block:
+		return state.PairOf(r.User, r.Blocked)
+	default:
+		return ""
+	}
+}
+
+// proposeByRoot decides the lines of each root in their order, and different roots concurrently.
+func (t *taking) proposeByRoot(ctx context.Context, b *Batch, lines []*recordLine, rootOf func(format.Record) format.Root) {
+	var roots []format.Root
+	byRoot := map[format.Root][]*recordLine{}
+	for _, l := range lines {
+		root := rootOf(l.record)
+		if byRoot[root] == nil {
+			roots = append(roots, root)
+		}
+		byRoot[root] = append(byRoot[root], l)
+	}
+	tasks.ForEach(len(roots), sideBySide, func(i int) { t.proposeRecords(ctx, b, roots[i], byRoot[roots[i]]) })
+}
+
+// contactNotes sends the chosen friends and requests to their users' slots, and adds what comes of their notes to their
+// outcomes.
+func (t *taking) contactNotes(ctx context.Context, b *Batch, ties []*recordLine, chosen func(*recordLine) bool) {
+	var whole, notes []*recordLine
+	for _, l := range ties {
+		if _, isBlock := l.record.(*format.Block); !isBlock && chosen(l) {
+			whole, notes = append(whole, l), append(notes, &recordLine{record: l.record, size: l.size})
+		}
+	}
+	t.proposeByRoot(ctx, b, notes, format.Record.Root)
+	for i, l := range whole {
+		n := notes[i].outcome
+		l.again = l.again || notes[i].again
+		if l.note(n.Remark); l.outcome.Import == state.ImportThere && slices.Contains([]state.Import{state.ImportAdded, state.ImportChanged, state.ImportDeleted}, n.Import) {
+			l.outcome.Import = state.ImportChanged
+		}
+	}
+}
+
+// concurrentErasures bounds the erasures of one batch that run at once. Each one scans the whole cluster.
+const concurrentErasures = 4
+
+// eraseUsers decides the records of deleted users, with the node's ordinary erasure.
+func (t *taking) eraseUsers(ctx context.Context, b *Batch, lines []*recordLine, erased userSet) {
+	lines = slices.DeleteFunc(slices.Clone(lines), func(l *recordLine) bool {
+		_, isUser := l.record.(*format.User)
+		return !isUser || !l.record.IsDeleted()
+	})
+	for _, l := range lines {
+		erased[l.record.Root().User] = true
+	}
+	host, canErase := t.host.(HistoryHost)
+	tasks.ForEach(len(lines), concurrentErasures, func(i int) {
+		l := lines[i]
+		t.proposeRecords(ctx, b, l.record.Root(), lines[i:i+1])
+		if b.Compare || l.outcome.Import != state.ImportDeleted && l.outcome.Import != state.ImportThere {
+			return
+		}
+		var err error = errNoHistoryHost
+		if canErase {
+			err = host.EraseUser(ctx, t.app, l.record.Root().User)
+		}
+		if errors.Is(err, errNoHistoryHost) {
+			fail(err, l)
+		} else if err != nil {
+			l.again = true
+		}
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/importer/format"
@@ -19,11 +20,12 @@ type AppExport struct {
 	table   func() *cluster.Table
 	queries query.Client
 	host    loader.Host
+	devices export.DeviceSource
 }
 
 // NewAppExport returns the handler.
-func NewAppExport(table func() *cluster.Table, queries query.Client, host loader.Host) *AppExport {
-	return &AppExport{table: table, queries: queries, host: host}
+func NewAppExport(table func() *cluster.Table, queries query.Client, host loader.Host, devices export.DeviceSource) *AppExport {
+	return &AppExport{table: table, queries: queries, host: host, devices: devices}
 }
 
 // page responds with one page of the export.
@@ -44,10 +46,15 @@ func (h *AppExport) page(rw http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	page := loader.ExportPage{App: callerID(r), Time: format.Time(h.host.Millis())}
 	var err error
-	if len(q.Erased) > 0 {
+	switch {
+	case len(q.Erased) > 0:
 		page.Erased, err = loader.ErasedAmong(ctx, h.host, page.App, q.Erased)
-	} else {
-		err = export.HistoryPage(ctx, h.queries, &q, &page)
+	case strings.HasPrefix(q.After, export.DevicesCursor):
+		err = export.DevicesPage(ctx, h.devices, q.After, &page)
+	default:
+		if err = export.HistoryPage(ctx, h.queries, &q, &page); page.Next == "" && q.Conversation == "" {
+			page.Next = export.DevicesCursor
+		}
 	}
 	if err != nil && wire.CodeOf(err) == wire.CodeInvalid {
 		refuse(rw, http.StatusBadRequest, err)

@@ -2,20 +2,23 @@ package admin
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"sync"
 
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
 // maxImportErasures bounds the erasures that imports have running on one node. Each one scans the whole cluster.
-const maxImportErasures = 4
+const maxImportErasures = 16
 
 var errErasuresRunning = errors.New("other users are being erased")
 
@@ -27,7 +30,7 @@ type ImportRouter interface {
 	scatter.Divider
 }
 
-// ImportHost gives the loader the node's files and its eraser.
+// ImportHost gives the loader the node's files, its push devices and its eraser.
 type ImportHost struct {
 	ImportRouter
 
@@ -63,9 +66,14 @@ func (h *ImportHost) StoredFiles(ctx context.Context, app wire.AppID, in wire.Co
 	return stored, err
 }
 
+// DeviceColumns implements [loader.HistoryHost].
+func (*ImportHost) DeviceColumns(d *format.Device) (map[string]json.RawMessage, error) {
+	return push.ImportedDevice(d)
+}
+
 // EraseUser implements [loader.HistoryHost]. An erasure can take longer than a batch, so it continues after ctx has
-// ended, and the repeated batch waits for the same erasure.
-func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID, finish func(context.Context) error) error {
+// ended, and its result waits for the repeated batch.
+func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) error {
 	target := state.Erasure{App: app, User: user}
 	job, isNew := h.erasureOf(target)
 	if job == nil {
@@ -73,29 +81,42 @@ func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.Us
 	}
 	if isNew {
 		h.spawn(func(ctx context.Context) {
-			if _, job.err = h.erase(ctx, target); job.err == nil {
-				job.err = finish(ctx)
-			}
-			h.mu.Lock()
-			defer h.mu.Unlock()
-			delete(h.erasures, target)
+			_, job.err = h.erase(ctx, target)
 			close(job.done)
 		})
 	}
 	select {
 	case <-job.done:
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		if h.erasures[target] == job {
+			delete(h.erasures, target)
+		}
 		return job.err
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-// erasureOf returns the running erasure of a user, or registers a new one. It returns nil if too many are running.
+// erasureOf returns the erasure of a user, or registers a new one. It returns nil if too many are running. To make room,
+// it drops a result that no batch has collected.
 func (h *ImportHost) erasureOf(target state.Erasure) (job *importErasure, isNew bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if job = h.erasures[target]; job != nil || len(h.erasures) >= maxImportErasures {
+	if job = h.erasures[target]; job != nil {
 		return job, false
+	}
+	for other, old := range h.erasures {
+		select {
+		case <-old.done:
+			if len(h.erasures) >= maxImportErasures {
+				delete(h.erasures, other)
+			}
+		default:
+		}
+	}
+	if len(h.erasures) >= maxImportErasures {
+		return nil, false
 	}
 	h.erasures[target] = &importErasure{done: make(chan struct{})}
 	return h.erasures[target], true
