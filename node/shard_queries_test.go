@@ -48,7 +48,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, sessions.SignInQuery),
 		goldenQuery(t, presence.Query, "devices"),
 		goldenQuery(t, presence.DevicesQuery),
-		goldenQuery(t, attachments.FilesQuery),
+		goldenQuery(t, attachments.FilesQuery, "imported"),
 		goldenQuery(t, people.CountQuery),
 		goldenQuery(t, search.ShardQuery),
 		goldenQueryOf(t, search.DirectoryQuery, &pb.SearchDirectory{Query: "tea"}, &pb.FoundGroups{Next: "n"}),
