@@ -83,6 +83,7 @@ func (s *rowScenario) writeImportedRecords() {
 		s.done("", &ImportRecords{Conversation: "moved", Import: 1, Records: []format.Record{
 			&format.Conversation{}, &format.Message{ID: "m1", From: forgotten, Time: format.Time(s.stamp), Body: []byte(text)}, &format.Member{User: forgotten},
 		}})
+		s.done("", &ImportRecords{User: forgotten, Import: 1, Records: []format.Record{&format.ChatEntry{Conversation: "moved", Draft: text}}})
 	}
 }
 
