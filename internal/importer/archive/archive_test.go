@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -174,7 +175,7 @@ func TestEveryTruncationIsRefused(t *testing.T) {
 		"a.zip": zipOf(members...), "a.tar": whole[:len(whole)-SniffSize], "a.tar.gz": gzipOf(whole),
 	} {
 		file := save(t, name, content)
-		for size := len(content) - 1; size >= 0; size-- {
+		for size := range slices.Backward(content) {
 			must(0, os.Truncate(file, int64(size)))
 			if _, err := Open(t.Context(), file, Limits{}); !errors.Is(err, ErrDamaged) {
 				t.Fatalf("%s cut to %d of %d bytes: %v", name, size, len(content), err)
