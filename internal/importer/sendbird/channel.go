@@ -18,8 +18,7 @@ func (a app) channel(row translate.Row) {
 	}
 	a.members(row, c)
 	for _, user := range row.Users("user_id", "operators") {
-		p := c.Person(row.At, user)
-		p.Member.Role, p.IsMember = translate.Manager, p.IsMember || c.Kind == format.KindRoom
+		c.Person(row.At, user).Member.Role = translate.Manager
 	}
 	for _, ban := range row.Objects("banned_list") {
 		user := a.user(inner(row, ban.Object("user")), 0)

@@ -48,8 +48,11 @@ func (a app) group(row translate.Row, _ string) {
 		a.member(inner(row, member), id)
 	}
 	if owner := row.User("Owner_Account"); owner != "" {
-		p := c.Join(row, owner)
-		p.Member.Role = translate.Owner
+		if c.Kind == format.KindRoom {
+			c.Creator = owner // a room's creator owns it
+		} else {
+			c.Join(row, owner).Member.Role = translate.Owner
+		}
 	}
 	row.Skip("ErrorInfo", "Appid", "LastMsgTime", "NextMsgSeq", "MemberNum", "MaxMemberNum", "OnlineMemberNum", "SupportTopic", "LastRecallTime")
 	a.Unread(row.At, row.Object, "groups")

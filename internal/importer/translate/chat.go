@@ -199,11 +199,11 @@ func (o *Output) sendPerson(c *Chat, in format.InConversation, p *Person) {
 		p.Ban.InConversation, p.Ban.User = in, user
 		o.emit(p.At, p.Ban)
 		return
-	case !p.isMember():
+	case !p.isMember() || c.Kind == format.KindRoom: // a room stores no members
 		if p.Member.Muted {
 			o.emit(p.At, &format.Mute{InConversation: in, User: user, Until: p.Member.MutedUntil})
 		}
-		o.LostIf(p.Member.Role != "" || p.Settings.Notify != "", p.At, "ranks and settings of users who are not listed as members are not imported")
+		o.LostIf(p.Member.Role != "" || p.Settings.Notify != "", p.At, "ranks and settings in live rooms, and of users who are not listed as members, are not imported")
 		return
 	case c.Closed:
 		o.Lost(p.At, "members of disabled conversations are not imported, because they could not read them", 1)
