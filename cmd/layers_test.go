@@ -98,6 +98,7 @@ var layers = map[string]int{
 	"internal/plural":                           1,
 	"internal/portable":                         1,
 	"internal/protocol":                         8,
+	"internal/quorum":                           3,
 	"internal/record":                           1,
 	"internal/release":                          1,
 	"internal/scatter":                          7,

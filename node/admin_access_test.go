@@ -12,7 +12,7 @@ import (
 // TestAdminAccess calls every route of the admin API with credentials that are not
 // enough. The expected access is derived from the path, not read from the table.
 func TestAdminAccess(t *testing.T) {
-	public := []string{"GET /{$}", "GET /livez", "GET /readyz", "GET /healthz"}
+	public := []string{"GET /{$}", "GET /livez", "GET /readyz", "GET /healthz", "GET /stopz"}
 	operatorOnly := func(path string) bool {
 		return !regexp.MustCompile(`^/v1/(app(/|$)|users(/|$)|conversations/|node/|whoami$|cluster/(status|scrub)$)`).MatchString(path)
 	}

@@ -138,7 +138,7 @@ func (c *testCluster) wantErrorForms(n *testNode, h http.Handler, calls []routeC
 			Error, Status string
 		}
 		check(json.Unmarshal(rw.Body.Bytes(), &said) == nil && strings.HasPrefix(kind, "application/json"), "JSON")
-		if unavailable && (q.path == "/readyz" || q.path == "/healthz") {
+		if unavailable && (q.path == "/readyz" || q.path == "/healthz" || q.path == "/stopz") {
 			check(said.Status != "", "a status")
 			continue
 		}

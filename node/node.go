@@ -131,6 +131,7 @@ type Node struct {
 	status     *health.Collector
 	writeCheck *health.WriteCheck
 	readiness  *health.Readiness
+	rollout    *health.Rollout
 	links      *connectivity.Monitor
 
 	interceptors *interceptors.Registry

@@ -19,7 +19,7 @@ import (
 // dialer for connections to the apps' own servers.
 func (n *Node) adminRoutes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
 	if n.cfg.isEdge() {
-		return admin.EdgeRoutes(admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck))
+		return admin.EdgeRoutes(admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.rollout, n.writeCheck))
 	}
 	return n.adminHandlers(operator, servers).Routes()
 }
@@ -40,7 +40,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	}
 	apps := admin.NewApps(n.meta, host, operator, validateApp, logger)
 	return &admin.Handlers{
-		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
+		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.rollout, n.writeCheck),
 		Status:      admin.NewStatus(n.status.ClusterFor, operator, n.serving.Load, wasRemoved),
 		Doctor:      admin.NewDoctor(n.examine),
 		ConfirmTime: n.confirmTime,

@@ -35,6 +35,7 @@ func (n *Node) openHealth(context.Context) error {
 	n.readiness = health.NewReadiness(n.local, n.writeCheck)
 	n.parts.run("readiness", n.readiness.Run)
 	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux, n.baseURL)
+	n.rollout = health.NewRollout(n.status, n.readiness)
 	return nil
 }
 

@@ -13,6 +13,7 @@ import (
 
 type nodeCmd struct {
 	List    nodeListCmd    `cmd:"" help:"List the nodes."`
+	CanStop nodeCanStopCmd `cmd:"" help:"Check that a node may stop: every shard has a caught-up quorum without it."`
 	Drain   nodeDrainCmd   `cmd:"" help:"Move all replicas and clients off a node."`
 	Remove  nodeRemoveCmd  `cmd:"" help:"Drain a node and remove it from the cluster permanently."`
 	Replace nodeReplaceCmd `cmd:"" help:"Move a node's replicas to another node, then remove it."`

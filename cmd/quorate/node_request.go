@@ -104,7 +104,7 @@ func (p profile) request(ctx context.Context, q nodeRequest, into any) error {
 			}
 			err = fmt.Errorf("decode the response of %s: %w", base, err)
 		}
-		if errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError)) {
+		if isFinal(err) {
 			return err // other servers would return the same error
 		}
 		if q.once && !errors.As(err, new(*notStartedError)) {
@@ -156,6 +156,11 @@ type refusedError struct {
 }
 
 func (e *refusedError) Error() string { return e.text }
+
+// isFinal reports whether a retry would fail in the same way.
+func isFinal(err error) bool {
+	return errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError))
+}
 
 // notStartedError is a failure before the node began to execute the request, so a retry is safe.
 type notStartedError struct{ error }

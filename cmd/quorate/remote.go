@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -29,7 +28,7 @@ func (p profile) remote(e *env, timeout time.Duration) (backup.Remote, error) {
 		var failing time.Time
 		for ; ; next++ {
 			answer, err := p.stream(ctx, hc, p.Servers[next%len(p.Servers)], path, body)
-			if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, pollInterval) != nil {
+			if err == nil || isFinal(err) || clock.Sleep(ctx, pollInterval) != nil {
 				return answer, err
 			}
 			if failing.IsZero() {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -73,7 +74,13 @@ func newChat(storage, edge *container) *chat {
 }
 
 func (c *chat) run(at *container, args ...string) string {
-	return at.exec(append(args, "--as", "tom", "--server", "http://"+at.ip+":7400", "--app", c.ID, "--key", c.Key)...)
+	out, err := output(c.command(at, args...))
+	at.check(err)
+	return out
+}
+
+func (c *chat) command(at *container, args ...string) *exec.Cmd {
+	return at.command(append(args, "--as", "tom", "--server", "http://"+at.ip+":7400", "--app", c.ID, "--key", c.Key)...)
 }
 
 // talk sends a message through one node, and expects it and all earlier ones at another.

@@ -38,6 +38,9 @@ type containerTemplate struct {
 	Startup   probe               `yaml:"startupProbe"`
 	Liveness  probe               `yaml:"livenessProbe"`
 	Readiness probe               `yaml:"readinessProbe"`
+	Lifecycle struct {
+		PreStop probe `yaml:"preStop"`
+	}
 }
 
 type probe struct {
@@ -101,5 +104,6 @@ func (r *release) pod(owner object, suffix any) spec {
 	for _, p := range []probe{template.Startup, template.Liveness, template.Readiness} {
 		sp.probes = append(sp.probes, ports[p.Get.Port]+p.Get.Path)
 	}
+	sp.preStop = ports[template.Lifecycle.PreStop.Get.Port] + template.Lifecycle.PreStop.Get.Path
 	return sp
 }

@@ -83,7 +83,8 @@ type spec struct {
 	name, host string // host is its name in DNS, if it has one
 	mount      string // the path of its volume
 	args, env  []string
-	probes     []string // port and path
+	probes     []string // port and path; the readiness probe is last
+	preStop    string   // likewise
 }
 
 // podIP stands for a container's address in a spec.

@@ -27,6 +27,8 @@ storage:
   storageClass: ""
   # Lets a pod whose volume is lost copy the data from the others. Turn it off again afterwards.
   diskLost: false
+  # How long a pod that is told to stop waits until its shards have a caught-up quorum without it.
+  stopWaitSeconds: 300
   # Keeps the pods on different machines. Turn it off for a trial on fewer.
   onePerMachine: true
   resources:

@@ -10,16 +10,16 @@ import (
 
 // Probes serves the health checks of load balancers and process supervisors.
 type Probes struct {
-	node      wire.NodeID
-	cluster   string
-	readiness http.Handler
-	writes    http.Handler
+	node    wire.NodeID
+	cluster string
+	rollout *health.Rollout
+	writes  http.Handler
 }
 
-// NewProbes returns the health checks of a node. The handler readiness serves /readyz. The handler writes serves
-// /healthz, which checks that the node could commit a write.
-func NewProbes(node wire.NodeID, clusterName string, readiness, writes http.Handler) *Probes {
-	return &Probes{node: node, cluster: clusterName, readiness: readiness, writes: writes}
+// NewProbes returns the health checks of a node. The handler writes serves /healthz, which checks that the node could
+// commit a write.
+func NewProbes(node wire.NodeID, clusterName string, rollout *health.Rollout, writes http.Handler) *Probes {
+	return &Probes{node: node, cluster: clusterName, rollout: rollout, writes: writes}
 }
 
 func (h *Probes) identify(rw http.ResponseWriter, _ *http.Request) {
@@ -28,6 +28,8 @@ func (h *Probes) identify(rw http.ResponseWriter, _ *http.Request) {
 
 func (*Probes) live(rw http.ResponseWriter, r *http.Request) { health.Liveness(rw, r) }
 
-func (h *Probes) ready(rw http.ResponseWriter, r *http.Request) { h.readiness.ServeHTTP(rw, r) }
+func (h *Probes) ready(rw http.ResponseWriter, r *http.Request) { h.rollout.ServeReady(rw, r) }
+
+func (h *Probes) mayStop(rw http.ResponseWriter, r *http.Request) { h.rollout.ServeStop(rw, r) }
 
 func (h *Probes) healthy(rw http.ResponseWriter, r *http.Request) { h.writes.ServeHTTP(rw, r) }

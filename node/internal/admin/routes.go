@@ -93,6 +93,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /livez", Access: Anyone, Handle: h.Probes.live},
 		{Pattern: "GET /readyz", Access: Anyone, Handle: h.Probes.ready},
 		{Pattern: "GET /healthz", Access: Anyone, Handle: h.Probes.healthy},
+		{Pattern: "GET /stopz", Access: Anyone, Handle: h.Probes.mayStop},
 
 		{Pattern: "POST /v1/node/memory", Access: MasterKey, Effect: audit.Reads, Handle: h.Usage.memory},
 		{Pattern: "GET /v1/node/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Usage.usage},

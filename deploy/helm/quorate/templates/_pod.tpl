@@ -75,12 +75,12 @@ livenessProbe:
   timeoutSeconds: 5
   failureThreshold: 6
 readinessProbe:
-  httpGet: {path: /readyz, port: client, scheme: {{ $scheme }}}
+  httpGet: {path: "/readyz?caught-up", port: client, scheme: {{ $scheme }}}
   periodSeconds: 2
-  timeoutSeconds: 2
+  timeoutSeconds: 5
   {{- if eq (last .) "storage" }}
-  # Time to catch up before the next pod stops. Evictions ignore minReadySeconds, and so do the
-  # updates of a parallel StatefulSet in many versions of Kubernetes.
+  # Time for the edges and the DNS to find the pod before the next one stops. An image of 0.5.0 or earlier
+  # does not check that it has caught up, and has only this time. Evictions ignore minReadySeconds.
   successThreshold: 8
   {{- end }}
 envFrom: {{ toJson $role.envFrom }}

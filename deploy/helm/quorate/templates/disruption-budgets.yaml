@@ -7,6 +7,8 @@ metadata:
   {{- include "quorate.metadata" $ | nindent 2 }}
 spec:
   maxUnavailable: 1
+  # A broken pod must not block the repair of its machine.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       {{- include "quorate.selector" $ | nindent 6 }}

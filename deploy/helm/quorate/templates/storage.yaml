@@ -1,4 +1,5 @@
 {{- $name := print (include "quorate.name" .) "-storage" }}
+{{- $stopWait := dig "stopWaitSeconds" 300 .Values.storage | int }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -60,6 +61,7 @@ spec:
                   {{- include "quorate.selector" . | nindent 18 }}
                   app.kubernetes.io/component: storage
       {{- end }}
+      terminationGracePeriodSeconds: {{ add $stopWait 30 }}
       containers:
         - name: quorate
           args: [serve]
@@ -83,6 +85,11 @@ spec:
               valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" . }}, key: master-key}}
             - name: QUORATE_BOOTSTRAP_APPS
               value: '[{id = "$(QUORATE_APP)", name = "operator", key = "$(QUORATE_KEY)", master_key = "$(QUORATE_MASTER_KEY)"}]'
+          lifecycle:
+            # Readiness is not enough: an update of a parallel StatefulSet may not wait for a pod that was already
+            # down, and "kubectl delete pod" never does.
+            preStop:
+              httpGet: {path: "/stopz?wait={{ $stopWait }}s", port: client}
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
             - {name: tmp, mountPath: /tmp}

@@ -25,6 +25,8 @@ type Status struct {
 	Nodes  []ProcessStatus `json:"nodes"`
 	Shards []ShardStatus   `json:"shards"`
 	Meta   MetaStatus      `json:"meta"`
+	// MetaReplicas has an entry for each storage node that is up.
+	MetaReplicas []MetaReplica `json:"meta_replicas,omitempty"`
 
 	// Edges are the nodes that only serve clients. They are not among Nodes. An edge that is down does not make the
 	// cluster unhealthy.
@@ -104,6 +106,13 @@ type MetaStatus struct {
 	Index   uint64        `json:"index,omitempty"` // the Raft log index of the metadata that Digest covers
 	Voters  []wire.NodeID `json:"voters,omitempty"`
 	NoVote  bool          `json:"no_vote,omitempty"`
+}
+
+// MetaReplica is the state of one node's replica of the meta group.
+type MetaReplica struct {
+	Node    wire.NodeID `json:"node"`
+	Applied uint64      `json:"applied"`
+	NoVote  bool        `json:"no_vote,omitempty"`
 }
 
 // ReplicaStatus is the state of one replica of a shard.

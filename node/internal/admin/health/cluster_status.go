@@ -151,11 +151,9 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 	}
 	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
 	s.Shards = ShardStatuses(table, s.Nodes)
+	s.Meta, s.MetaReplicas = metaStatus(s.Nodes)
 	for i := range s.Nodes {
 		node := &s.Nodes[i]
-		if m := node.Meta; m != nil && (s.Meta.Leader == "" || m.Applied > s.Meta.Applied) {
-			s.Meta = *m
-		}
 		s.Healthy = s.Healthy && node.Up && !node.StorageFull
 		if node.Error != "" {
 			s.Warnings = append(s.Warnings, node.Error)
@@ -177,6 +175,19 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 	warnOfNoOperator(&s, table)
 	s.Summary = Summarize(&s)
 	return s
+}
+
+// metaStatus returns the most advanced view of the meta group, and the state of its replica on each node.
+func metaStatus(nodes []adminapi.ProcessStatus) (newest adminapi.MetaStatus, replicas []adminapi.MetaReplica) {
+	for i := range nodes {
+		if m := nodes[i].Meta; m != nil {
+			replicas = append(replicas, adminapi.MetaReplica{Node: nodes[i].ID, Applied: m.Applied, NoVote: m.NoVote})
+			if newest.Leader == "" || m.Applied > newest.Applied {
+				newest = *m
+			}
+		}
+	}
+	return newest, replicas
 }
 
 func hideOtherApps(nodes []adminapi.ProcessStatus, tenant wire.AppID) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"sync/atomic"
 	"time"
 
@@ -18,10 +17,10 @@ import (
 // restarts would take one node after another out of service.
 const firstReadyTimeout = 30 * time.Second
 
-// Readiness answers /readyz: whether a load balancer should send clients to this node.
+// Readiness decides for /readyz whether a load balancer should send clients to this node.
 //
-// A node first becomes ready when it can reach the leaders of all Raft groups. A rolling restart therefore waits for
-// that moment before it stops the next node. Once the node has been ready, the check fails only when another node would
+// A node first becomes ready when it can reach the leaders of all Raft groups. Its replicas may still be behind
+// then: see [Rollout]. Once the node has been ready, the check fails only when another node would
 // serve clients better. The check does not fail for a shard without a quorum or for a full disk, because those problems
 // affect the clients of all nodes alike.
 type Readiness struct {
@@ -30,7 +29,7 @@ type Readiness struct {
 	wasReady atomic.Bool
 }
 
-// NewReadiness returns the handler of /readyz.
+// NewReadiness returns the check of /readyz.
 func NewReadiness(local *Local, writes *WriteCheck) *Readiness {
 	return &Readiness{local: local, writes: writes}
 }
@@ -47,16 +46,15 @@ func (r *Readiness) Run(ctx context.Context) error {
 	return nil
 }
 
-// ServeHTTP implements http.Handler.
-func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
+// check returns why the node is not ready, or "".
+func (r *Readiness) check(ctx context.Context) string {
 	if !r.wasReady.Load() || mutant.On(mutant.ReadyNeedsLeaders) {
-		if problem := r.writes.result(request.Context()).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
-			respond(rw, r.local, cmp.Or(r.problem(), problem)) // prefer this node's own problem, such as being cut off from its peers, because it explains the missing leaders
-			return
+		if problem := r.writes.result(ctx).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
+			return cmp.Or(r.problem(), problem) // prefer this node's own problem, such as being cut off from its peers, because it explains the missing leaders
 		}
 		r.wasReady.Store(true)
 	}
-	respond(rw, r.local, r.problem())
+	return r.problem()
 }
 
 // Ready reports whether the node is ready. It does not block.

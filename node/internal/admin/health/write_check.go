@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
@@ -40,13 +39,7 @@ type WriteCheck struct {
 	local   *Local
 	peers   peer.Caller
 	serving func() bool
-
-	mu struct {
-		sync.Mutex
-		checked  time.Time // when found was determined
-		found    obstacles
-		checking chan struct{} // closed when the running check ends; nil if none runs
-	}
+	shared  sharedCheck[obstacles]
 }
 
 // NewWriteCheck returns the handler of /healthz. The function serving returns false while the node starts or stops.
@@ -78,36 +71,10 @@ func (r *WriteCheck) result(ctx context.Context) obstacles {
 	if !r.serving() {
 		return obstacles{leaderless: notServing}
 	}
-	for {
-		r.mu.Lock()
-		if time.Since(r.mu.checked) < checkTTL {
-			defer r.mu.Unlock()
-			return r.mu.found
-		}
-		checking := r.mu.checking
-		if checking == nil {
-			r.mu.checking = make(chan struct{})
-			r.mu.Unlock()
-			return r.refresh()
-		}
-		r.mu.Unlock()
-		select {
-		case <-checking:
-		case <-ctx.Done():
-			return obstacles{leaderless: "readiness is not known yet"}
-		}
+	if found, ok := r.shared.result(ctx, r.check); ok {
+		return found
 	}
-}
-
-// refresh runs a check, caches the result and wakes the callers that wait for it.
-func (r *WriteCheck) refresh() obstacles {
-	found := r.check()
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.mu.checked, r.mu.found = time.Now(), found
-	close(r.mu.checking)
-	r.mu.checking = nil
-	return found
+	return obstacles{leaderless: "readiness is not known yet"}
 }
 
 // check queries every node for the Raft groups that it leads. It returns early once it has found a leader for each

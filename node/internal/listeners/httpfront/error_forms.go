@@ -21,7 +21,7 @@ const leanOther, leanInternal = 1, 4200
 // arbitrary paths under an app's domain.
 func IsNative(path string) bool {
 	switch path = strings.TrimLeft(path, "/"); path {
-	case "", "livez", "readyz", "healthz", "v1":
+	case "", "livez", "readyz", "healthz", "stopz", "v1":
 		return true
 	case "v1/route": // the endpoint at which LeanCloud's SDKs look up their WebSocket server
 		return false

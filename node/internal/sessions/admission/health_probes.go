@@ -34,7 +34,7 @@ type prober struct {
 // NoteProbes wraps the HTTP handler of the client port, and records the addresses that send health checks.
 func (h *Handshakes) NoteProbes(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if path := r.URL.Path; path == "/readyz" || path == "/livez" || path == "/healthz" {
+		if path := r.URL.Path; path == "/readyz" || path == "/livez" || path == "/healthz" || path == "/stopz" {
 			h.probers.note(netprefix.Of(r.RemoteAddr).String())
 		}
 		next.ServeHTTP(rw, r)

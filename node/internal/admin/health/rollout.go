@@ -1,0 +1,107 @@
+package health
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/quorum"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+)
+
+// maxStopWait bounds the parameter "wait" of /stopz.
+const maxStopWait = time.Hour
+
+// Rollout answers the two probes that pace a rolling restart.
+//
+// /stopz passes if this node may stop: each of its Raft groups has a caught-up quorum without it. That cannot be a
+// readiness probe, because it fails on the healthy nodes while another is down, and they would lose their clients.
+//
+// So /readyz?caught-up asks the opposite node: it fails on the one that has returned, until its replicas have caught up.
+// An orchestrator stops no other node meanwhile. From then on it is the same as /readyz, until that fails. If it kept
+// measuring, an overload would take all nodes out of service, since each follows some shards.
+//
+// The option is a parameter and not a route, so that the same probe works after a rollback to an older release.
+type Rollout struct {
+	status    *Collector
+	readiness *Readiness
+
+	caughtUp     atomic.Bool
+	lag, blocker sharedCheck[string]
+}
+
+// NewRollout returns the handlers of /stopz and /readyz.
+func NewRollout(status *Collector, readiness *Readiness) *Rollout {
+	return &Rollout{status: status, readiness: readiness}
+}
+
+// ServeReady answers /readyz.
+func (r *Rollout) ServeReady(rw http.ResponseWriter, request *http.Request) {
+	problem := r.readiness.check(request.Context())
+	switch {
+	case problem != "":
+		r.caughtUp.Store(false)
+	case request.URL.Query().Has("caught-up") && !r.caughtUp.Load():
+		problem = r.check(request.Context(), &r.lag, quorum.CaughtUp(r.status.local.ID, r.status.linked))
+		r.caughtUp.Store(problem == "")
+	}
+	respond(rw, r.status.local, problem)
+}
+
+// ServeStop answers /stopz. With the parameter "wait", it holds a failure back for that long, in case the check passes.
+func (r *Rollout) ServeStop(rw http.ResponseWriter, request *http.Request) {
+	wait, err := time.ParseDuration(cmp.Or(request.URL.Query().Get("wait"), "0s"))
+	if err != nil || wait < 0 || wait > maxStopWait {
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("wait must be a duration of at most %v, such as 5m", maxStopWait))
+		return
+	}
+	for ctx, deadline := request.Context(), time.Now().Add(wait); ; {
+		if !r.readiness.writes.serving() {
+			respond(rw, r.status.local, notServing)
+			return
+		}
+		problem := r.check(ctx, &r.blocker, quorum.Without(r.status.local.ID))
+		if problem == "" || !time.Now().Before(deadline) || clock.Sleep(ctx, checkTTL) != nil {
+			respond(rw, r.status.local, problem)
+			return
+		}
+	}
+}
+
+// check returns why one of this node's Raft groups fails the rule, or "".
+func (r *Rollout) check(ctx context.Context, shared *sharedCheck[string], rule quorum.Rule) string {
+	if r.status.local.Meta == nil { // an edge has no replicas
+		return ""
+	}
+	if err := r.status.local.Links.Isolated(); err != nil {
+		return DownReason(err)
+	}
+	problem, ok := shared.result(ctx, func() string {
+		problem, err := quorum.Check(context.WithoutCancel(ctx), r.sample, rule) // other callers share the result
+		if err != nil {
+			return err.Error()
+		}
+		return problem
+	})
+	if !ok {
+		return "the result is not known yet"
+	}
+	return problem
+}
+
+// sample returns the Raft groups as this node and its neighbours report them. The groups of other nodes are incomplete.
+func (r *Rollout) sample(ctx context.Context) ([]quorum.Group, error) {
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	s := adminapi.Status{Nodes: r.status.Neighbours(ctx)}
+	table := r.status.local.Table()
+	s.Shards = ShardStatuses(table, s.Nodes)
+	s.Meta, s.MetaReplicas = metaStatus(s.Nodes)
+	s.Meta.Voters = table.MetaVoters() // includes a node that has lost its disk, and does not vote yet
+	return s.RaftGroups(), nil
+}
