@@ -53,7 +53,7 @@ test: ## Run the quick tests; with FULL=1, all that CI runs
 guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide python-guide
 release-check: ## Run the long and the random checks, which CI leaves out
 	$(MAKE) -j1 --keep-going limits firefox leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
-	  mutants sim fuzz c-fuzz c-windows c-godot csharp-mono csharp-webgl query-costs integration-all SEEDS=101-150
+	  mutants sim fuzz c-fuzz c-windows c-godot csharp-mono csharp-webgl kubernetes query-costs integration-all SEEDS=101-150
 
 # A client that cannot run fails these targets, where "make clients" would skip it.
 kotlin-r8 released-clients $(guides): export ALL := 1
@@ -429,6 +429,12 @@ released-clients: build kotlin web/node_modules/.package-lock.json $(BIN)/dart-d
 # What Compose and Helm render from deploy/, run as plain processes. It needs helm, Docker Compose, ip and user namespaces.
 containers: build
 	$(GO) test -vet=off -count=1 -tags=e2e -v -parallel=4 ./e2e/containers
+
+# The chart against a real API server, under restricted Pod Security. It needs helm, kubectl, kube-apiserver,
+# kube-controller-manager, etcd, openssl, ip and user namespaces.
+.PHONY: kubernetes
+kubernetes:
+	QUORATE_KUBERNETES=1 $(GO) test -vet=off -count=1 -tags=e2e -v -run TestKubernetes ./e2e/containers
 
 # Installs, upgrades and purges the Debian package in a private root. It needs root.
 deb: build

@@ -83,6 +83,7 @@ var layers = map[string]int{
 	"internal/importer/translate/translatetest": 5,
 	"internal/importer/undo":                    13,
 	"internal/keyedsem":                         0,
+	"internal/kubernetes":                       0,
 	"internal/listpage":                         3,
 	"internal/loss":                             1,
 	"internal/mailer":                           1,

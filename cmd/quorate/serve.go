@@ -31,10 +31,11 @@ type serveCmd struct {
 
 	AdvertiseURL advertisedURL `name:"advertise-url" placeholder:"URL" help:"The URL that clients are given for this node, such as that of a load balancer."`
 
-	Seeds         []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
-	Join          string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. If DIR holds a node already, that node starts, with a warning."`
-	Role          string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
-	locationFlags `group:"Joining"`
+	Seeds          []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
+	KubernetesNode string   `placeholder:"NAME" group:"Joining" help:"With --seeds and without --zone, take the zone from this Kubernetes node. The pod's service account must be allowed to get it."`
+	Join           string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. If DIR holds a node already, that node starts, with a warning."`
+	Role           string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
+	locationFlags  `group:"Joining"`
 }
 
 // Help returns the extended text for --help.
@@ -134,13 +135,19 @@ func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
 			return node.Config{}, err
 		}
 	}
+	if err := c.lookUpZone(ctx, e); err != nil {
+		return node.Config{}, err
+	}
 	path, err := c.configFile(ctx, e)
 	if err != nil {
 		return node.Config{}, err
 	}
 	cfg, err := loadConfig(path, c.Dir)
-	if err == nil {
-		c.advertise(&cfg)
+	if err != nil {
+		return cfg, err
+	}
+	if c.advertise(&cfg); len(c.Seeds) > 0 {
+		err = closeKeyFiles(e, &cfg)
 	}
 	return cfg, err
 }

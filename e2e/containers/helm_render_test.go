@@ -69,15 +69,15 @@ func (r *release) upgrade(values string) {
 }
 
 func (r *release) storage(ordinal int) *container {
-	return r.start(r.pod(r.objects["StatefulSet/quorate-storage"], ordinal))
+	return r.start(r.pod(r.objects["StatefulSet/quorate-storage"], ordinal, fmt.Sprint("zone-", ordinal%3)))
 }
 
 func (r *release) edge(suffix string) *container {
-	return r.start(r.pod(r.objects["Deployment/quorate-edge"], suffix))
+	return r.start(r.pod(r.objects["Deployment/quorate-edge"], suffix, "zone-0"))
 }
 
 // pod resolves a template as the kubelet does.
-func (r *release) pod(owner object, suffix any) spec {
+func (r *release) pod(owner object, suffix any, zone string) spec {
 	template := owner.Spec.Template.Spec.Containers[0]
 	sp := spec{name: fmt.Sprint(owner.Metadata.Name, "-", suffix), args: template.Args, mount: template.Mounts[0]["mountPath"]}
 	if service, ok := r.objects["Service/"+owner.Spec.ServiceName]; ok {
@@ -86,7 +86,7 @@ func (r *release) pod(owner object, suffix any) spec {
 	data := func(kind string, ref map[string]string) string {
 		return r.objects[kind+"/"+ref["name"]].Data[ref["key"]]
 	}
-	fields := map[string]string{"metadata.name": sp.name, "status.podIP": podIP}
+	fields := map[string]string{"metadata.name": sp.name, "status.podIP": podIP, "metadata.labels['topology.kubernetes.io/zone']": zone}
 	var earlier []string
 	for _, v := range template.Env {
 		secret, err := base64.StdEncoding.DecodeString(data("Secret", v.From["secretKeyRef"]))

@@ -5,7 +5,6 @@ package containers_test
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -15,9 +14,6 @@ import (
 // renderOver renders a copy of the chart whose lookup of the edges' Service returns live.
 func renderOver(t *testing.T, live, values string) string {
 	t.Helper()
-	if _, err := exec.LookPath("helm"); err != nil {
-		t.Skip("this needs helm")
-	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(chart)); err != nil {
 		t.Fatal(err)
@@ -30,8 +26,7 @@ func renderOver(t *testing.T, live, values string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, _ := exec.Command("helm", "template", "quorate", dir, "--kube-version", "1.30.0", "--set", "image.repository=quorate,url=https://chat.test,"+values).CombinedOutput()
-	return string(out)
+	return render(t, dir, "--set", "url=https://chat.test,"+values)
 }
 
 func TestHelmUpgradeLosesNoPort(t *testing.T) {

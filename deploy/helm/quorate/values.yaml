@@ -19,6 +19,19 @@ existingSecret: ""
 # Variables for all nodes, such as QUORATE_WEBHOOKS. See docs/reference/configuration.md.
 env: {}
 
+# Labels for all objects and pods.
+commonLabels: {}
+
+# Runs the pods as user and group 10001. Turn it off where the platform assigns the ids, as OpenShift does.
+fixedUserIDs: true
+# Fields that replace the chart's, such as runAsUser, runAsGroup and fsGroup.
+podSecurityContext: {}
+
+backup:
+  # A Secret with the key "passphrase". Storage pods get it as /etc/quorate/backup/passphrase: name that file
+  # in "quorate backup schedule --passphrase-file". The other backup commands use it by themselves.
+  passphraseSecret: ""
+
 storage:
   # Before you lower it, run "quorate node remove" for the pods that will go.
   replicas: 3
@@ -31,6 +44,10 @@ storage:
   stopWaitSeconds: 300
   # Keeps the pods on different machines. Turn it off for a trial on fewer.
   onePerMachine: true
+  # Spreads the pods over zones: preferred, required or none. With required, every machine needs a zone.
+  zoneSpread: preferred
+  # Before Kubernetes 1.35, pods do not learn their zone. This lets them ask, with a ClusterRole that can get nodes.
+  zoneFromNode: false
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}
@@ -39,6 +56,17 @@ storage:
   podAnnotations: {}
   nodeSelector: {}
   tolerations: []
+  podLabels: {}
+  priorityClassName: ""
+  # These add to onePerMachine and zoneSpread. A constraint for zones replaces zoneSpread.
+  affinity: {}
+  topologySpreadConstraints: []
+  # Name an existing account, or let the chart create one. Annotations imply create.
+  serviceAccount: {name: "", create: false, annotations: {}}
+  # In Kubernetes' own form, so a variable can have valueFrom.
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 edge:
   replicas: 2
@@ -54,6 +82,15 @@ edge:
   podAnnotations: {}
   nodeSelector: {}
   tolerations: []
+  podLabels: {}
+  priorityClassName: ""
+  zoneSpread: preferred
+  affinity: {}
+  topologySpreadConstraints: []
+  serviceAccount: {name: "", create: false, annotations: {}}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # The Service of the edges.
 service:

@@ -1,3 +1,8 @@
+{{/*
+"helm upgrade --reuse-values" keeps the defaults of the installed chart, which lack any newer value. So the
+templates repeat the defaults of those.
+*/}}
+
 {{/* The prefix of all names. It is short enough for a StatefulSet's labels. */}}
 {{- define "quorate.name" -}}
 {{ ternary .Release.Name (print .Release.Name "-quorate") (contains "quorate" .Release.Name) | replace "." "-" | trunc 36 | trimSuffix "-" }}
@@ -8,13 +13,41 @@ app.kubernetes.io/name: quorate
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{/* The metadata that all objects share. */}}
-{{- define "quorate.metadata" -}}
-namespace: {{ .Release.Namespace | quote }}
+{{/* The operator's labels, as further lines of a map. It takes a list: the indentation, and maps, of which the first wins. */}}
+{{- define "quorate.moreLabels" -}}
+{{- $labels := dict }}
+{{- range rest . }}{{ $labels = merge $labels (default dict .) }}{{ end }}
+{{- range list "name" "instance" "component" "version" "managed-by" }}
+  {{- if hasKey $labels (print "app.kubernetes.io/" .) }}{{ fail (printf "the chart sets the label app.kubernetes.io/%s itself: remove it from the values" .) }}{{ end }}
+{{- end }}
+{{- with $labels }}{{ toYaml . | nindent (first $) }}{{ end }}
+{{- end }}
+
+{{- define "quorate.labels" -}}
 labels:
   {{- include "quorate.selector" . | nindent 2 }}
   app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
   app.kubernetes.io/managed-by: {{ .Release.Service }}
+  {{- include "quorate.moreLabels" (list 2 .Values.commonLabels) }}
+{{- end }}
+
+{{/* The metadata that all objects share. */}}
+{{- define "quorate.metadata" -}}
+namespace: {{ .Release.Namespace | quote }}
+{{ include "quorate.labels" . }}
+{{- end }}
+
+{{/* The name of a role's service account, or nothing for the namespace's default. It takes a list: the root, and "storage" or "edge". */}}
+{{- define "quorate.serviceAccount" -}}
+{{- $root := first . }}{{ $role := get $root.Values (last .) }}{{ $account := default dict $role.serviceAccount }}
+{{- if $account.name }}{{ $account.name }}
+{{- else if or $account.create $account.annotations $role.zoneFromNode }}{{ include "quorate.name" $root }}-{{ last . }}
+{{- end }}
+{{- end }}
+
+{{/* Further items of a list. It takes a list: the indentation, and the items. */}}
+{{- define "quorate.items" -}}
+{{- range last . }}{{ print "- " (toJson .) | nindent (first $) }}{{ end }}
 {{- end }}
 
 {{- define "quorate.secret" -}}
@@ -32,19 +65,43 @@ http://{{ include "quorate.name" . }}.{{ .Release.Namespace }}.svc:{{ .Values.se
 {{/* The pod's fields that both roles share. It takes a list: the root, and "storage" or "edge". */}}
 {{- define "quorate.pod" -}}
 {{- $root := first . }}{{ $role := get $root.Values (last .) -}}
-automountServiceAccountToken: false
+automountServiceAccountToken: {{ not (empty $role.zoneFromNode) }}
+{{- with include "quorate.serviceAccount" . }}
+serviceAccountName: {{ quote . }}
+{{- end }}
+{{- with $role.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 enableServiceLinks: false
 imagePullSecrets: {{ toJson $root.Values.image.pullSecrets }}
 nodeSelector: {{ toJson $role.nodeSelector }}
 tolerations: {{ toJson $role.tolerations }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  # Otherwise each mount opens the key files to the group, and the node refuses them.
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
+{{- $peers := dict "matchLabels" (include "quorate.selector" $root | fromYaml | merge (dict "app.kubernetes.io/component" (last .))) }}
+{{- $affinity := default dict $role.affinity | deepCopy }}
+{{- if $role.onePerMachine }}
+  {{- $apart := default dict $affinity.podAntiAffinity }}{{ $key := "requiredDuringSchedulingIgnoredDuringExecution" }}
+  {{- $rules := append (get $apart $key | default list) (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $peers) }}
+  {{- $_ := set $affinity "podAntiAffinity" (set $apart $key $rules) }}
+{{- end }}
+{{- with $affinity }}
+affinity: {{ toJson . }}
+{{- end }}
+{{- $spread := default list $role.topologySpreadConstraints }}
+{{- $otherwise := get (dict "preferred" "ScheduleAnyway" "required" "DoNotSchedule") (default "preferred" $role.zoneSpread) }}
+{{- range $spread }}{{ if eq .topologyKey "topology.kubernetes.io/zone" }}{{ $otherwise = "" }}{{ end }}{{ end }}
+{{- with $otherwise }}
+  {{- $spread = append $spread (dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" . "labelSelector" $peers) }}
+{{- end }}
+{{- with $spread }}
+topologySpreadConstraints: {{ toJson . }}
+{{- end }}
+{{- /* Without OnRootMismatch, each mount walks the whole volume. */}}
+{{- $security := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- if ne (toString $root.Values.fixedUserIDs) "false" }}
+  {{- $security = merge $security (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) }}
+{{- end }}
+{{- range $key, $value := $root.Values.podSecurityContext }}{{ $_ := set $security $key $value }}{{ end }}
+securityContext: {{ toJson $security }}
 {{- end }}
 
 {{/* The same for the container. It ends in env, which the caller continues. */}}
@@ -94,6 +151,11 @@ env:
   {{- end }}
   - name: QUORATE_NAME
     valueFrom: {fieldRef: {fieldPath: metadata.name}}
+  {{- if not (hasKey $env "QUORATE_ZONE") }}
+  # Kubernetes 1.35 and newer copy this label from the pod's machine.
+  - name: QUORATE_ZONE
+    valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+  {{- end }}
   - name: QUORATE_SEEDS
     valueFrom: {configMapKeyRef: {name: {{ include "quorate.name" $root }}, key: seeds}}
   - name: QUORATE_JOIN_EDGE_SECRET

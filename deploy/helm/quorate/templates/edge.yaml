@@ -34,6 +34,7 @@ spec:
       labels:
         {{- include "quorate.selector" . | nindent 8 }}
         app.kubernetes.io/component: edge
+        {{- include "quorate.moreLabels" (list 8 .Values.edge.podLabels .Values.commonLabels) }}
     spec:
       {{- include "quorate.pod" (list . "edge") | nindent 6 }}
       containers:
@@ -48,6 +49,7 @@ spec:
             - {name: QUORATE_TLS_CLIENT, value: /etc/quorate/tls/tls.crt}
             - {name: QUORATE_TLS_CLIENT_KEY, value: /etc/quorate/tls/tls.key}
             {{- end }}
+            {{- include "quorate.items" (list 12 .Values.edge.extraEnv) }}
           lifecycle:
             # Load balancers must drop the pod before it sends its clients away.
             preStop: {sleep: {seconds: 5}}
@@ -57,9 +59,11 @@ spec:
             {{- if .Values.edge.tlsSecret }}
             - {name: tls, mountPath: /etc/quorate/tls, readOnly: true}
             {{- end }}
+            {{- include "quorate.items" (list 12 .Values.edge.extraVolumeMounts) }}
       volumes:
         - {name: data, emptyDir: {medium: Memory}}
         - {name: tmp, emptyDir: {}}
         {{- with .Values.edge.tlsSecret }}
         - {name: tls, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
         {{- end }}
+        {{- include "quorate.items" (list 8 .Values.edge.extraVolumes) }}

@@ -1,5 +1,6 @@
 {{- $name := print (include "quorate.name" .) "-storage" }}
 {{- $stopWait := dig "stopWaitSeconds" 300 .Values.storage | int }}
+{{- $passphrase := (default dict .Values.backup).passphraseSecret }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -49,18 +50,9 @@ spec:
       labels:
         {{- include "quorate.selector" . | nindent 8 }}
         app.kubernetes.io/component: storage
+        {{- include "quorate.moreLabels" (list 8 .Values.storage.podLabels .Values.commonLabels) }}
     spec:
       {{- include "quorate.pod" (list . "storage") | nindent 6 }}
-      {{- if .Values.storage.onePerMachine }}
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  {{- include "quorate.selector" . | nindent 18 }}
-                  app.kubernetes.io/component: storage
-      {{- end }}
       terminationGracePeriodSeconds: {{ add $stopWait 30 }}
       containers:
         - name: quorate
@@ -85,6 +77,14 @@ spec:
               valueFrom: {secretKeyRef: {name: {{ include "quorate.secret" . }}, key: master-key}}
             - name: QUORATE_BOOTSTRAP_APPS
               value: '[{id = "$(QUORATE_APP)", name = "operator", key = "$(QUORATE_KEY)", master_key = "$(QUORATE_MASTER_KEY)"}]'
+            {{- if .Values.storage.zoneFromNode }}
+            - name: QUORATE_KUBERNETES_NODE
+              valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            {{- end }}
+            {{- if $passphrase }}
+            - {name: QUORATE_PASSPHRASE_FILE, value: /etc/quorate/backup/passphrase}
+            {{- end }}
+            {{- include "quorate.items" (list 12 .Values.storage.extraEnv) }}
           lifecycle:
             # Readiness is not enough: an update of a parallel StatefulSet may not wait for a pod that was already
             # down, and "kubectl delete pod" never does.
@@ -93,8 +93,16 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/quorate}
             - {name: tmp, mountPath: /tmp}
+            {{- if $passphrase }}
+            - {name: backup, mountPath: /etc/quorate/backup, readOnly: true}
+            {{- end }}
+            {{- include "quorate.items" (list 12 .Values.storage.extraVolumeMounts) }}
       volumes:
         - {name: tmp, emptyDir: {}}
+        {{- with $passphrase }}
+        - {name: backup, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
+        {{- end }}
+        {{- include "quorate.items" (list 8 .Values.storage.extraVolumes) }}
   volumeClaimTemplates:
     - metadata:
         name: data
