@@ -217,15 +217,21 @@ type backupRestoreCmd struct {
 	OnlyConversation wire.ConversationID `placeholder:"ID" help:"Restore only this conversation, with its files. Its app may already exist."`
 
 	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
+
+	NewCluster bool   `help:"The cluster is new and empty, and replaces a lost one: also restore the operator keys, the audit log and the backup schedule. The keys that you use now stay valid."`
+	ScheduleTo string `placeholder:"LOCATION" help:"With --new-cluster, schedule backups to this location instead of the old one, as a rehearsal should. \"off\" schedules none."`
 }
 
 // Help returns the extended text for --help.
 func (backupRestoreCmd) Help() string {
-	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\".\n\nExample: quorate backup restore /mnt/backups"
+	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\", or in containers --new-cluster.\n\nExample: quorate backup restore /mnt/backups"
 }
 
 // Run restores a backup.
 func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
+	if err := c.checkFlags(); err != nil {
+		return err
+	}
 	to, err := c.remote(e)
 	if err != nil {
 		return err
@@ -238,6 +244,9 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	if c.NewCluster {
+		return c.restoreCluster(ctx, e, archive, to, p)
+	}
 	r, err := archive.Restore(ctx, to, backup.Wanted{Cluster: c.Cluster, Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App)})
 	if err != nil {
 		return adviseChoice(err, "--backup")
@@ -247,6 +256,23 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if c.OnlyConversation == "" && slices.Contains(r.Apps, r.OperatorApp) {
 		adviseOperatorApp(e, p, r.OperatorApp)
 	}
+	if slices.Contains(r.Apps, wire.AppID(p.App)) {
+		warnOfReplacedKey(ctx, e, p)
+	}
+	return c.printRestored(e, r)
+}
+
+func (c *backupRestoreCmd) checkFlags() error {
+	switch {
+	case c.ScheduleTo != "" && !c.NewCluster:
+		return misused("--schedule-to needs --new-cluster")
+	case c.NewCluster && (!c.Until.IsZero() || c.OnlyApp != "" || c.OnlyConversation != ""):
+		return misused("--new-cluster restores a whole backup, so it cannot be used with --until, --only-app or --only-conversation")
+	}
+	return nil
+}
+
+func (c *backupRestoreCmd) printRestored(e *env, r backup.Restored) error {
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 

@@ -23,7 +23,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	s := now.Schedule
 	if s == nil {
-		s = c.newSchedule(e, progress.Schedule)
+		s = adaptSchedule(e, progress.Schedule, c.Backup, c.PassphraseFile)
 	}
 	switch {
 	case s.To == "":
@@ -46,16 +46,16 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), err
 }
 
-// newSchedule applies the flags to the restored schedule, or to the default schedule if the parameter `restored` is
-// nil.
-func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupSchedule {
+// adaptSchedule applies a location and a passphrase file, which may be empty, to the restored schedule. If that is nil,
+// it starts from the default schedule.
+func adaptSchedule(e *env, restored *node.BackupSchedule, to, passphraseFile string) *node.BackupSchedule {
 	s := *cmp.Or(restored, &node.BackupSchedule{Every: defaultBackupInterval, Keep: defaultBackupCount})
 	if len(s.Nodes) > 0 {
 		e.say(`The old schedule named the nodes %s. Now the first three follow it: "quorate backup schedule --nodes" changes that.`, joined(s.Nodes))
 	}
-	s.To, s.Nodes = cmp.Or(c.Backup, s.To), nil
-	if c.Backup != "" && s.PassphraseFile == "" || s.PassphraseFile != "" && !exists(s.PassphraseFile) {
-		s.PassphraseFile = cmp.Or(c.PassphraseFile, s.PassphraseFile)
+	s.To, s.Nodes = cmp.Or(to, s.To), nil
+	if to != "" && s.PassphraseFile == "" || s.PassphraseFile != "" && !exists(s.PassphraseFile) {
+		s.PassphraseFile = cmp.Or(passphraseFile, s.PassphraseFile)
 	}
 	return &s
 }

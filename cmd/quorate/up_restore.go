@@ -91,14 +91,30 @@ func (c *upCmd) chooseBackup(ctx context.Context, e *env) (*backup.Manifest, err
 	if err != nil {
 		return nil, err
 	}
-	m, err := archive.Choose(ctx, c.Cluster, c.BackupID)
-	if err == nil && c.BackupID == "" {
+	return chooseWholeBackup(ctx, archive, c.Cluster, c.BackupID, "--backup-id")
+}
+
+// chooseWholeBackup returns the backup with the id, or the newest, after checking that a cluster can be founded from it.
+// Errors name idFlag as the way to choose another.
+func chooseWholeBackup(ctx context.Context, archive *backup.Archive, clusterName, id, idFlag string) (*backup.Manifest, error) {
+	m, err := archive.Choose(ctx, clusterName, id)
+	if err == nil && id == "" {
 		err = checkBackupAge(m.ID, clock.System())
 	}
 	if err != nil {
-		return nil, adviseChoice(err, "--backup-id")
+		return nil, adviseChoice(err, idFlag)
 	}
 	return m, archive.CheckComplete(ctx, m)
+}
+
+// scheduleIn returns the schedule that a backup has stored, or nil.
+func scheduleIn(m *backup.Manifest) (s *node.BackupSchedule, _ error) {
+	if m.Admin != nil && m.Admin.Schedule != "" {
+		if err := json.Unmarshal([]byte(m.Admin.Schedule), &s); err != nil {
+			return nil, fmt.Errorf("read the schedule in backup %s: %w", m.ID, err)
+		}
+	}
+	return s, nil
 }
 
 // checkBackupAge rejects a backup that is dated in the future or older than maxBackupAge. On a fresh server, the
@@ -142,12 +158,11 @@ func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
 	if m == nil {
 		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // may be left from an attempt that created no node
 	}
-	progress := restoreProgress{Backup: m.ID, Cluster: cmp.Or(c.Cluster, m.Cluster)}
-	if m.Admin != nil && m.Admin.Schedule != "" {
-		if err := json.Unmarshal([]byte(m.Admin.Schedule), &progress.Schedule); err != nil {
-			return "", fmt.Errorf("read the schedule in backup %s: %w", m.ID, err)
-		}
+	schedule, err := scheduleIn(m)
+	if err != nil {
+		return "", err
 	}
+	progress := restoreProgress{Backup: m.ID, Cluster: cmp.Or(c.Cluster, m.Cluster), Schedule: schedule}
 	app, ok := m.OperatorApp()
 	if !ok {
 		e.say(`The backup names no operator app, so the cluster gets a new one. "quorate app operator" chooses another.`)
@@ -196,7 +211,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	to, err := local.profile.remote(e, c.Timeout)
 	if err == nil && !progress.Loaded {
 		progress.Loaded = true
-		if err = loadBackup(ctx, e, archive, to, m); err == nil {
+		if _, err = loadBackup(ctx, e, archive, to, m); err == nil {
 			err = progress.store(c.Dir)
 		}
 	}
@@ -210,7 +225,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	return cmp.Or(progress.store(c.Dir), local.await(ctx, e, c.Timeout))
 }
 
-func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) error {
+func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) (backup.Restored, error) {
 	e.say("Restoring backup %s of cluster %s. If this is interrupted, repeat the command.", m.ID, m.Cluster)
 	r, err := archive.Recover(ctx, to, m)
 	if err == nil {
@@ -223,5 +238,5 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 			}
 		}
 	}
-	return err
+	return r, err
 }

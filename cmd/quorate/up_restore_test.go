@@ -29,7 +29,7 @@ func TestRestoredScheduleStaysEncrypted(t *testing.T) {
 		"&{/new 6h 28 /no/such/file []}": {Backup: "/new"},
 		"&{/old 6h 28 /given []}":        {PassphraseFile: "/given"},
 	} {
-		if got := fmt.Sprint(c.newSchedule(&env{stderr: io.Discard}, old)); got != want {
+		if got := fmt.Sprint(adaptSchedule(&env{stderr: io.Discard}, old, c.Backup, c.PassphraseFile)); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}

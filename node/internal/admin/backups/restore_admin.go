@@ -43,7 +43,7 @@ func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *ba
 // refuseClusterInUse returns an error unless the cluster is new and being restored. Otherwise a restore could forge
 // audit entries, or evict real ones.
 func (r *Restorer) refuseClusterInUse(ctx context.Context, table *cluster.Table) error {
-	refusal := adminapi.Conflict(`operator keys and the audit log are restored only into a new cluster, by "quorate up --restore"`)
+	refusal := adminapi.Conflict(`operator keys and the audit log are restored only into a new cluster, by "quorate up --restore" or "quorate backup restore --new-cluster"`)
 	if !cluster.Restoring(table) || !cluster.KnowsAudit(table) {
 		return refusal
 	}
