@@ -1,5 +1,6 @@
 # An image with the program alone. docs/operations/containers.md says how to run a node with it.
 
+# deploy/publish.sh replaces this stage with a directory of the same layout.
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./

@@ -20,6 +20,7 @@ export CGO_ENABLED ?= 0
 # Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
+VULNSCAN := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
 .PHONY: run build help env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move oidc-provider web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
@@ -77,7 +78,16 @@ lint: $(TOOLS)/golangci-lint ## Run the Go linters
 	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck docs/examples/setup deploy/profile.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test client/csharp/Tests~/Mono/build.sh
+	shellcheck docs/examples/setup deploy/profile.sh deploy/publish.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test client/csharp/Tests~/Mono/build.sh
+
+.PHONY: actionlint scan
+actionlint:
+	actionlint .github/workflows/*.yml
+
+# Known vulnerabilities in the dependencies. It needs the internet.
+scan:
+	$(GO) run $(VULNSCAN) ./cmd/quorate
+	cd web && npm audit --package-lock-only --omit=dev
 
 # Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
 RELEASES ?= a756d0e0 0cf5fcdd b89b61ff 917f1b5 88eceed

@@ -102,6 +102,7 @@ var layers = map[string]int{
 	"internal/quorum":                           3,
 	"internal/record":                           1,
 	"internal/release":                          1,
+	"internal/sbom":                             2,
 	"internal/scatter":                          7,
 	"internal/sessionname":                      0,
 	"internal/smallfile":                        3,

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds the files of a release: an archive for each target, a .deb for each Linux target, and SHA256SUMS.
+# Builds the files of a release: an archive and an SBOM for each target, a .deb for each Linux target, and SHA256SUMS.
 set -euo pipefail
 umask 022
 export LC_ALL=C
@@ -78,6 +78,7 @@ release() {
 		CGO_ENABLED=0 GOOS=$os GOARCH=$arch "$go" build -C "$root" -trimpath -pgo=deploy/quorate.pgo -buildvcs=auto -ldflags='-s -w' -o "$dir/quorate" ./cmd/quorate
 	fi
 	licenses "$dir/quorate" >"$dir/THIRD-PARTY"
+	"$go" run -C "$root" ./internal/sbom "$dir/quorate" web/package-lock.json >"$work/out/$name.cdx.json"
 	if [[ $os == linux ]]; then
 		install -m 644 "$root/deploy/quorate.service" "$dir"
 		pack_deb "$dir" "$arch"

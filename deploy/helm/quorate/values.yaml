@@ -1,7 +1,7 @@
 # See docs/operations/containers.md.
 
 image:
-  # Required. No image is published: build the Dockerfile, and push it to your registry.
+  # A published chart names its image. Otherwise build the Dockerfile, and push it to your registry.
   repository: ""
   # Default: the chart's appVersion.
   tag: ""
