@@ -32,8 +32,10 @@ type network struct {
 		cut      map[[2]wire.NodeID]bool
 		lose     func(from, to wire.NodeID, k kind) bool
 		sent     map[kind]int
-		fifo     bool      // nothing overtakes
-		last     time.Time // when the last frame is due
+		fifo     bool        // nothing overtakes
+		last     time.Time   // when the last frame is due
+		slow     wire.NodeID // frames to this node queue for a link of 2 Mbit/s
+		drained  time.Time   // when that queue is empty
 	}
 }
 
@@ -91,6 +93,10 @@ func (e end) Send(to wire.NodeID, _ wire.ShardID, frame []byte, u Urgency) error
 	delay := e.mu.minDelay + time.Duration(e.mu.rng.Int64N(int64(e.mu.maxDelay-e.mu.minDelay)+1))
 	if u == Soon {
 		delay += e.mu.soon
+	}
+	if to == e.mu.slow {
+		queued := max(time.Until(e.mu.drained), 0) + time.Duration(len(frame))*4*time.Microsecond
+		e.mu.drained, delay = time.Now().Add(queued), delay+queued
 	}
 	if e.mu.fifo {
 		due := time.Now().Add(delay)

@@ -2,6 +2,7 @@ package raftnet
 
 import (
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -173,7 +174,7 @@ func (p *pipeline) retransmit() {
 		p.mu.Unlock()
 		return
 	}
-	if f := p.mu.flying[0]; now.Sub(f.start) >= p.t.opts.Timeout || p.t.term.Load() > f.args.Term {
+	if f := p.mu.flying[0]; now.Sub(f.start) >= p.t.opts.Timeout || p.t.term.Load() > f.args.Term || p.congestedLocked(now) {
 		p.mu.Unlock()
 		p.end()
 		return
@@ -187,11 +188,16 @@ func (p *pipeline) retransmit() {
 	}
 }
 
+// congestedLocked reports whether a bulky append has had no response for a round; see slow_link.go.
+func (p *pipeline) congestedLocked(now time.Time) bool {
+	return slices.ContainsFunc(p.mu.flying, func(f *appendFuture) bool { return now.Sub(f.start) >= p.t.opts.Round && isBulky(f.args) })
+}
+
 // overdueLocked returns copies of the appends to retransmit, with their current IDs.
 func (p *pipeline) overdueLocked(now time.Time) []appendFuture {
 	var again []appendFuture
 	for _, f := range p.mu.flying {
-		if now.Sub(f.sent) < p.retransmitInterval()/2 {
+		if now.Sub(f.sent) < p.retransmitInterval()/2 || isBulky(f.args) {
 			continue
 		}
 		if now.Sub(f.round) >= p.t.opts.Round {
