@@ -123,7 +123,7 @@ func (r *conversationImport) checkID(x *recordImport) RecordOutcome {
 	var valid bool
 	switch id := x.cmd.Conversation; r.Kind {
 	case format.KindDirect:
-		valid = len(r.Users) == 2 && r.Users[0] != r.Users[1] && id == PairOf(r.Users[0], r.Users[1])
+		valid = len(r.Users) == 2 && r.Users[0] != r.Users[1] && id == PairOf(r.Users[0], r.Users[1]) || len(r.Users) < 2 && IsPair(id)
 	case format.KindTopic:
 		return x.checkTopic()
 	case format.KindPrivateChat:
@@ -215,7 +215,7 @@ func (x *recordImport) markCreated(r mergeable, key recordKey) {
 
 // addUsers adds the users of a new direct or private chat.
 func (r *conversationImport) addUsers(x *recordImport) {
-	if r.Kind == format.KindDirect {
+	if r.Kind == format.KindDirect && len(r.Users) == 2 { // an erasure deletes the relationship
 		b := loadRelationship(x.t, x.scope)
 		b.setUsers(r.Users[0], r.Users[1])
 		x.t.Put(x.scope.Key(nil, tableBond), encodeRow(&b))

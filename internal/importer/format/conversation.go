@@ -2,6 +2,7 @@ package format
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -25,7 +26,8 @@ type Conversation struct {
 	// What kind of conversation it is. The default is `group`. An `account` is an official account, a `private_chat` is
 	// between one user and an account, and `broadcasts` has the announcements to all users.
 	Kind string `json:"kind,omitempty" history:"enum=direct|group|topic|room|temporary|account|private_chat|broadcasts"`
-	// The two users of a direct chat, or the user of a private chat. They need no `member` records.
+	// The two users of a direct chat, or the user of a private chat. They need no `member` records. An export leaves out
+	// a user who was erased.
 	Users     []wire.UserID       `json:"users,omitempty"`
 	Community wire.ConversationID `json:"community,omitempty"` // The community of a topic.
 	Account   wire.ConversationID `json:"account,omitempty"`   // The official account of a private chat.
@@ -70,6 +72,8 @@ func (c *Conversation) check() error {
 
 func (c *Conversation) checkUsers() error {
 	switch {
+	case c.Kind == KindDirect && len(c.Users) < 2 && strings.HasPrefix(string(c.ID), "~"): // from an export, after an erasure
+		return nil
 	case c.Kind == KindDirect && (len(c.Users) != 2 || c.Users[0] == c.Users[1]):
 		return errors.New(`a direct chat has two different "users"`)
 	case c.Kind == KindPrivateChat && len(c.Users) > 1:

@@ -45,7 +45,7 @@ func DerivedID(app wire.AppID, c *format.Conversation) (id wire.ConversationID, 
 	case c.Kind == format.KindPrivateChat && len(c.Users) == 1:
 		id, _ = state.ThreadOf(c.Account, c.Users[0])
 		return id, true
-	case c.Kind == format.KindPrivateChat: // its user has left, so only the id names them
+	case c.Kind == format.KindPrivateChat, c.Kind == format.KindDirect: // a user has left or was erased, so only the id names them
 		return c.ID, true
 	case c.Kind == format.KindBroadcasts:
 		return state.BroadcastLog, true
