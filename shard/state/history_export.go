@@ -200,7 +200,7 @@ func (s *historyScan) enterRoot() bool {
 		return false
 	}
 	s.historyCursor = historyCursor{slot: s.slot, root: string(first[1:])}
-	if !s.includes(wire.ConversationID(s.root)) {
+	if !s.includes(wire.ConversationID(s.root)) || wire.SlotOf(s.app, s.root) != s.slot { // see [erasedHeadKey]
 		return true
 	}
 	s.row = s.scope().Key(nil, 0)
@@ -211,7 +211,7 @@ func (s *historyScan) enterRoot() bool {
 }
 
 func (s *historyScan) includes(id wire.ConversationID) bool {
-	return s.only == "" || id != "" && (s.only.Includes(id) || s.only.Community() == id)
+	return s.only == "" || s.only.Includes(id) || s.only.Community() == id
 }
 
 func (s *historyScan) scope() kernel.Scope {
@@ -243,7 +243,7 @@ func (s *historyScan) readRoot() {
 }
 
 func (s *historyScan) add(r format.Record) {
-	if s.includes(r.Root().Conversation) { // a direct chat's rows also describe its users, and a community's its topics
+	if id := r.Root().Conversation; id == "" || s.includes(id) { // a community's rows also describe its topics
 		s.full = !s.visit(r) || s.full
 	}
 }
