@@ -63,6 +63,7 @@ var layers = map[string]int{
 	"internal/fileurl":                          0,
 	"internal/importer":                         16,
 	"internal/importer/archive":                 2,
+	"internal/importer/export":                  17,
 	"internal/importer/format":                  3,
 	"internal/importer/leancloud":               2,
 	"internal/importer/leancloud/source":        3,

@@ -30,6 +30,7 @@ type appCmd struct {
 	Words    appWordsCmd    `cmd:"" help:"Manage the word lists that filter messages."`
 	Reports  appReportsCmd  `cmd:"" help:"Review reported messages."`
 	Operator appOperatorCmd `cmd:"" help:"Choose the operator app, whose master key creates and lists apps."`
+	Export   appExportCmd   `cmd:"" help:"Export users, conversations, messages and files."`
 	Import   appImportCmd   `cmd:"" help:"Import history from your own database, another service or another cluster."`
 	Imports  appImportsCmd  `cmd:"" help:"List the imports that deleted or overwrote something."`
 	Undo     appUndoCmd     `cmd:"" name:"import-undo" help:"Restore what imports deleted or overwrote."`
