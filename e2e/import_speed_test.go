@@ -44,6 +44,9 @@ func TestImportSpeed(t *testing.T) {
 	})
 	t.Run("tenth", func(t *testing.T) { tenth = measureImport(t, messages/10) })
 	t.Run("whole", func(t *testing.T) { whole = measureImport(t, messages) })
+	if t.Failed() {
+		return
+	}
 	t.Logf("bench ingest: %.0f messages a second", live.Completed)
 	t.Logf("import of a tenth: %v", tenth)
 	t.Logf("import: %v", whole)

@@ -319,6 +319,19 @@ func TestHistoryResumes(t *testing.T) {
 	})
 }
 
+func TestHistoryReadsTimesOfDatabases(t *testing.T) {
+	cluster, lines := newRecordCluster(), []string{groupLine}
+	for i, text := range []string{"2023-11-14 22:13:20.5Z", "2023-11-15T06:13:20.500+0800", "2023-11-14 17:13:20.5-05"} {
+		lines = append(lines, fmt.Sprintf(`{'type':'message','conversation':'g','id':%d,'time':'%s'}`, i, text))
+	}
+	cluster.must(t, Options{}, HistoryOptions{}, historyFolder(t, lines...))
+	for _, m := range cluster.messages() {
+		if m.Time != baseTime+500 {
+			t.Errorf("message %s has the time %d", m.ID, m.Time)
+		}
+	}
+}
+
 func TestHistoryVerify(t *testing.T) {
 	cluster := newRecordCluster()
 	dir := historyFolder(t, groupLine, messageLine("g", "m", 1))
@@ -449,4 +462,30 @@ func TestRecognize(t *testing.T) {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}
+}
+
+// BenchmarkHistory measures the command's side alone. "make import-bench" measures the whole.
+func BenchmarkHistory(b *testing.B) {
+	const messages, conversations = 100_000, 5000
+	var text strings.Builder
+	for i := range conversations {
+		fmt.Fprintf(&text, `{"type":"conversation","id":"c%d"}`+"\n", i)
+	}
+	for i := range messages {
+		fmt.Fprintf(&text, `{"type":"message","conversation":"c%d","id":"m%d","from":"ann","time":%d,"text":"%0256d"}`+"\n", i%conversations, i, baseTime+i, i)
+	}
+	name := filepath.Join(b.TempDir(), "h.jsonl")
+	if err := os.WriteFile(name, []byte(text.String()), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	send := func(_ context.Context, batch *loader.Batch) (*loader.Answer, error) {
+		_, err := batch.Encode()
+		return &loader.Answer{RecordsApp: "app", Import: 1, Outcomes: strings.Repeat(string(loader.OutcomeAdded), len(batch.Items))}, err
+	}
+	for b.Loop() {
+		if r, err := History(b.Context(), Options{Paths: []string{name}, Send: send}, HistoryOptions{}); err != nil || r.Parts["message"].Added != messages {
+			b.Fatal(err)
+		}
+	}
+	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*messages), "µs/message")
 }

@@ -63,7 +63,7 @@ func nothingIn(s *source.Source) error {
 		only = ", only " + strings.Join(files, ", ")
 	}
 	return fmt.Errorf(`%s has nothing to import%s: name the output of "quorate leancloud fetch", or an export from LeanCloud's console. `+
-		"Files that were saved by key need their rows of _File in the same command", s.Path, only)
+		"Files that were saved by key need their rows of _File in the same command. For other sources, see docs/guides/import.md", s.Path, only)
 }
 
 func (r *run) listEntry(s *opened, e *source.Entry) {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -28,7 +29,7 @@ func (t *Time) UnmarshalJSON(text []byte) error {
 	case string(text) == "null":
 		*t = 0
 	case len(text) >= 2 && text[0] == '"':
-		at, err := time.Parse(time.RFC3339Nano, string(text[1:len(text)-1]))
+		at, err := parseTime(string(text[1 : len(text)-1]))
 		if err != nil {
 			return fmt.Errorf("%.40s is not a time with a zone, such as \"2026-03-01T09:30:00Z\"", text)
 		}
@@ -47,4 +48,15 @@ func (t *Time) UnmarshalJSON(text []byte) error {
 		*t = Time(millis)
 	}
 	return nil
+}
+
+// parseTime also accepts what databases print: a space before the time, and a zone without a colon or without minutes.
+func parseTime(text string) (at time.Time, err error) {
+	text = strings.Replace(text, " ", "T", 1)
+	for _, layout := range [...]string{time.RFC3339, "2006-01-02T15:04:05Z0700", "2006-01-02T15:04:05Z07"} {
+		if at, err = time.Parse(layout, text); err == nil {
+			break
+		}
+	}
+	return at, err
 }

@@ -136,6 +136,10 @@ func (f *file) read(ctx context.Context, r *bufio.Reader) error {
 			return nil
 		}
 	}
+	if head, _ := r.Peek(1); string(head) == "[" {
+		f.sink.Invalid(f.at, errors.New("the file is one JSON array: write one record on each line, as \"jq -c '.[]'\" does"))
+		return nil
+	}
 	for last := false; !last; {
 		line, tooLong, err := nextLine(r)
 		if last = errors.Is(err, io.EOF); err != nil && !last {
