@@ -19,7 +19,7 @@ const (
 
 // memberChat writes a member's own settings, if they have any.
 func (x *historyRow) memberChat(m *Member) {
-	c := chatRecordOf(x.rows, x.conv, m, x.now, x.exports)
+	c := chatRecordOf(x.rows, x.conv, m, x.now, func(message *Message) bool { return x.hasPosition(message.Seq) })
 	if c.Notify != "" || c.QuietUntil != 0 || c.IgnoredAfter != "" || c.Archived || c.Cleared != "" || c.Hidden || len(c.HiddenMessages) > 0 {
 		x.add(c)
 	}

@@ -24,7 +24,7 @@ func historyOfMerged(x *historyRow) {
 	var m MergedMessage
 	x.read(&m)
 	r := mergedRecordOf(x.inConversation(), id, bundle, &m)
-	// FILESIN r.Files = x.filesIn(m.Body, func(f *File) bool { return f.Copy.Within == outermostID })
+	r.Files = x.filesIn(m.Body, func(f *File) bool { return f.Copy.Within == outermostID })
 	x.add(r)
 }
 

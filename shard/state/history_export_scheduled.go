@@ -37,7 +37,7 @@ func historyOfScheduled(x *historyRow) {
 	}
 	in := bin.NewReader(x.rest)
 	r := scheduledRecordOf(x.rows, x.conv, wire.UserID(in.Take(int(in.Byte()))), &s)
-	// FILESIN r.Files = x.filesIn(r.Body, func(f *File) bool { return f.Seq == 0 && f.Copy.Within == "" })
+	r.Files = x.filesIn(r.Body, func(f *File) bool { return f.Seq == 0 && f.Copy.Within == "" })
 	x.add(r)
 }
 

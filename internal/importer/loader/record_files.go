@@ -37,8 +37,8 @@ const (
 type HistoryHost interface {
 	// StoredFiles returns the message elements of the complete files, by id. The conversation need not exist.
 	StoredFiles(ctx context.Context, app wire.AppID, in wire.ConversationID, ids []string) (map[string]*pb.Element, error)
-	// EraseUser erases a user.
-	EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) error
+	// EraseUser erases a user, and reports whether there was anything to erase.
+	EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) (found bool, err error)
 	// DeviceColumns checks a push device, and returns the columns of its object.
 	DeviceColumns(d *format.Device) (map[string]json.RawMessage, error)
 }

@@ -2,7 +2,6 @@ package loader
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"github.com/quorate/quorate/internal/importer/format"
@@ -112,14 +111,13 @@ func (t *taking) eraseUsers(ctx context.Context, b *Batch, lines []*recordLine, 
 		if b.Compare || l.outcome.Import != state.ImportDeleted && l.outcome.Import != state.ImportThere {
 			return
 		}
-		var err error = errNoHistoryHost
-		if canErase {
-			err = host.EraseUser(ctx, t.app, l.record.Root().User)
+		if !canErase {
+			fail(errNoHistoryHost, l)
+			return
 		}
-		if errors.Is(err, errNoHistoryHost) {
-			fail(err, l)
-		} else if err != nil {
-			l.again = true
+		found, err := host.EraseUser(ctx, t.app, l.record.Root().User)
+		if l.again = err != nil; found { // a batch that has timed out may have begun the erasure
+			l.outcome.Import = state.ImportDeleted
 		}
 	})
 }

@@ -45,8 +45,9 @@ type ImportHost struct {
 var _ loader.HistoryHost = (*ImportHost)(nil)
 
 type importErasure struct {
-	done chan struct{}
-	err  error
+	done  chan struct{}
+	proof adminapi.Erased
+	err   error
 }
 
 // NewImportHost returns the host. spawn runs a task that the node cancels and waits for when it stops.
@@ -73,15 +74,15 @@ func (*ImportHost) DeviceColumns(d *format.Device) (map[string]json.RawMessage, 
 
 // EraseUser implements [loader.HistoryHost]. An erasure can take longer than a batch, so it continues after ctx has
 // ended, and its result waits for the repeated batch.
-func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) error {
+func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) (found bool, _ error) {
 	target := state.Erasure{App: app, User: user}
 	job, isNew := h.erasureOf(target)
 	if job == nil {
-		return errErasuresRunning
+		return false, errErasuresRunning
 	}
 	if isNew {
 		h.spawn(func(ctx context.Context) {
-			_, job.err = h.erase(ctx, target)
+			job.proof, job.err = h.erase(ctx, target)
 			close(job.done)
 		})
 	}
@@ -92,9 +93,9 @@ func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.Us
 		if h.erasures[target] == job {
 			delete(h.erasures, target)
 		}
-		return job.err
+		return !job.proof.NothingFound, job.err
 	case <-ctx.Done():
-		return ctx.Err()
+		return false, ctx.Err()
 	}
 }
 
