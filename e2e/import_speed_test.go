@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// The shape of the measured history, which "bench ingest" also gets.
+// The shape of the measured history, which "bench ingest" also gets. In both, users have no profiles.
 const (
 	messagesPerConversation = 20
 	importMembers           = 2
@@ -99,7 +99,7 @@ func writeHistory(t *testing.T, name string, messages int) {
 	w, random, conversations := bufio.NewWriter(f), rand.New(rand.NewPCG(1, 2)), messages/messagesPerConversation
 	user := func(conversation, member int) int { return (conversation + member) % conversations }
 	for c := range conversations {
-		fmt.Fprintf(w, `{"type":"user","id":"u%d","name":"User %[1]d"}`+"\n"+`{"type":"conversation","id":"c%[1]d","name":"Group %[1]d"}`+"\n", c)
+		fmt.Fprintf(w, `{"type":"conversation","id":"c%d","name":"Group %[1]d"}`+"\n", c)
 		for member := range importMembers {
 			fmt.Fprintf(w, `{"type":"member","conversation":"c%d","user":"u%d"}`+"\n", c, user(c, member))
 		}
