@@ -22,7 +22,7 @@ import (
 )
 
 // pagePackages are the npm packages that the demo and the console import, or are generated from.
-var pagePackages = []string{"@quorate/client", "@quorate/react", "emojibase-data", "livekit-client", "react", "react-dom", "uplot"}
+const pagePackages = "@quorate/client @quorate/react emojibase-data livekit-client react react-dom uplot"
 
 type component struct {
 	Type     string              `json:"type"`
@@ -51,7 +51,7 @@ func main() {
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "sbom:", err)
-		os.Exit(1)
+		os.Exit(1) //nolint:forbidigo // this is main
 	}
 }
 
@@ -62,7 +62,7 @@ func write(w io.Writer, binaryPath, lockPath string) error {
 	if err := errors.Join(binaryErr, infoErr, lockErr); err != nil {
 		return err
 	}
-	packages, err := npmPackages(lock, pagePackages)
+	packages, err := npmPackages(lock, strings.Fields(pagePackages))
 	if err != nil {
 		return fmt.Errorf("read %s: %w", lockPath, err)
 	}
