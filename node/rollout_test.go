@@ -27,7 +27,9 @@ func TestRolloutWaitsForALaggingNode(t *testing.T) {
 			c.wantProbe(n, "/stopz", http.StatusOK, "ok")
 			c.wantProbe(n, caughtUpProbe, http.StatusOK, "ok")
 		}
+		c.wantProbe(healthy[0], "/stopz", http.StatusOK, "ok")
 		c.stop(lagging)
+		c.wantProbe(healthy[0], "/stopz", http.StatusServiceUnavailable, "n3 does not respond") // and not the cached result
 		for range 6000 {
 			c.do("tom", &state.SendMessage{Conversation: "tea", Body: []byte("more tea")})
 		}

@@ -32,7 +32,13 @@ type Rollout struct {
 	readiness *Readiness
 
 	caughtUp     atomic.Bool
-	lag, blocker sharedCheck[string]
+	lag, blocker sharedCheck[verdict]
+}
+
+// verdict is the result of a check.
+type verdict struct {
+	problem string // empty if the check has passed
+	began   time.Time
 }
 
 // NewRollout returns the handlers of /stopz and /readyz.
@@ -47,7 +53,7 @@ func (r *Rollout) ServeReady(rw http.ResponseWriter, request *http.Request) {
 	case problem != "":
 		r.caughtUp.Store(false)
 	case request.URL.Query().Has("caught-up") && !r.caughtUp.Load():
-		problem = r.check(request.Context(), &r.lag, quorum.CaughtUp(r.status.local.ID, r.status.linked))
+		problem = r.check(request.Context(), &r.lag, quorum.CaughtUp(r.status.local.ID, r.status.linked)).problem
 		r.caughtUp.Store(problem == "")
 	}
 	respond(rw, r.status.local, problem)
@@ -60,38 +66,40 @@ func (r *Rollout) ServeStop(rw http.ResponseWriter, request *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("wait must be a duration of at most %v, such as 5m", maxStopWait))
 		return
 	}
-	for ctx, deadline := request.Context(), time.Now().Add(wait); ; {
-		if !r.readiness.writes.serving() {
-			respond(rw, r.status.local, notServing)
+	for ctx, arrived := request.Context(), time.Now(); r.readiness.writes.serving(); {
+		v := r.check(ctx, &r.blocker, quorum.Without(r.status.local.ID))
+		// Only a check that began after the request can pass it, because the caller may just have stopped another node.
+		if v.problem == "" && !v.began.Before(arrived) || v.problem != "" && time.Since(arrived) >= wait {
+			respond(rw, r.status.local, v.problem)
 			return
 		}
-		problem := r.check(ctx, &r.blocker, quorum.Without(r.status.local.ID))
-		if problem == "" || !time.Now().Before(deadline) || clock.Sleep(ctx, checkTTL) != nil {
-			respond(rw, r.status.local, problem)
-			return
+		if clock.Sleep(ctx, checkTTL) != nil {
+			break
 		}
 	}
+	respond(rw, r.status.local, notServing)
 }
 
-// check returns why one of this node's Raft groups fails the rule, or "".
-func (r *Rollout) check(ctx context.Context, shared *sharedCheck[string], rule quorum.Rule) string {
+// check applies the rule to this node's Raft groups.
+func (r *Rollout) check(ctx context.Context, shared *sharedCheck[verdict], rule quorum.Rule) verdict {
 	if r.status.local.Meta == nil { // an edge has no replicas
-		return ""
+		return verdict{began: time.Now()}
 	}
 	if err := r.status.local.Links.Isolated(); err != nil {
-		return DownReason(err)
+		return verdict{problem: DownReason(err)}
 	}
-	problem, ok := shared.result(ctx, func() string {
+	v, ok := shared.result(ctx, func() verdict {
+		began := time.Now()
 		problem, err := quorum.Check(context.WithoutCancel(ctx), r.sample, rule) // other callers share the result
 		if err != nil {
-			return err.Error()
+			problem = err.Error()
 		}
-		return problem
+		return verdict{problem, began}
 	})
 	if !ok {
-		return "the result is not known yet"
+		v.problem = "the result is not known yet"
 	}
-	return problem
+	return v
 }
 
 // sample returns the Raft groups as this node and its neighbours report them. The groups of other nodes are incomplete.
