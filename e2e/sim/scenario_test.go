@@ -81,6 +81,10 @@ var scenarios = map[string]scenario{
 		p.nodes, p.edges, p.shards, p.operated = 3, 1, 2, true
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots}
 	}, play: importUndo},
+	"import records": {plan: func(p *plan) {
+		p.nodes, p.edges, p.shards, p.operated = 3, 1, 2, true
+		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots}
+	}, play: importRecords},
 	"audit trail": {plan: func(p *plan) {
 		p.nodes, p.shards, p.operated = 3, 1, true
 		p.kinds = []kind{kill, powerOne, partition, fullDisk}

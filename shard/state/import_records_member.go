@@ -136,18 +136,28 @@ func (r *memberImport) write(x *recordImport, _ recordKey) RecordOutcome {
 	if x.member(r.User).User == "" && !r.admit(x) {
 		return postponed()
 	}
-	c, m, outcome := x.roster(), x.t.member(x.scope, r.User), proceed()
-	if x.admitted[r.User] {
+	m, outcome := x.t.member(x.scope, r.User), proceed()
+	admitted := x.admitted[r.User]
+	if admitted {
 		delete(x.admitted, r.User)
 		outcome = r.admissionRemarks(x)
 	} else {
 		r.updateDetails(x, m)
 	}
 	outcome.note(r.writeRole(x, m))
-	if muted := r.Muted && (r.MutedUntil == 0 || int64(r.MutedUntil) > x.t.Stamp); muted != m.Muted || muted && m.MutedUntil != int64(r.MutedUntil) {
-		outcome.note(c.importMute(r.User, int64(r.MutedUntil), muted).Remark)
+	if !admitted || !m.mutedForEver() && (r.Muted || !m.Muted) { // the mute of a user who returns stays
+		outcome.note(r.writeMute(x, m))
 	}
 	return outcome
+}
+
+// writeMute mutes or unmutes the member, and returns a remark.
+func (r *memberImport) writeMute(x *recordImport, m *member) string {
+	until := int64(r.MutedUntil)
+	if muted := r.Muted && (until == 0 || until > x.t.Stamp); muted != m.Muted || muted && m.MutedUntil != until {
+		return x.roster().importMute(r.User, until, muted).Remark
+	}
+	return ""
 }
 
 // admit adds the user together with the new members in the records that follow, with one log entry. It reports false if

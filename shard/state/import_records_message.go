@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -235,20 +236,32 @@ func (r *messageImport) update(x *recordImport, old *Message) RecordOutcome {
 	if outcome.stops() {
 		return outcome
 	}
-	if outcome.Import = outcomeOf(r.Deleted, true); x.t == nil {
-		return outcome
-	}
-	if !x.mayOverwrite() {
-		return postponed()
-	}
-	x.endMessages()
-	x.saveMessageUndo(old, next, here, stored)
-	r.replace(x, old, next)
 	if r.Deleted { // the deletion has no time of its own, and must outdate every version so far
 		key.version = max(old.Edited, old.Brought)
 	}
-	x.conv.indexImportedWith(x.t, old, marker.advance(&key, source, stored))
+	if outcome.Import = r.overwrite(x, old, next); outcome.Import == postponed().Import {
+		return postponed()
+	}
+	if x.t != nil {
+		x.conv.indexImportedWith(x.t, old, marker.advance(&key, source, stored))
+	}
 	return outcome
+}
+
+// overwrite replaces a message, unless only what is not stored has changed, such as its position in the source.
+func (r *messageImport) overwrite(x *recordImport, old, next *Message) Import {
+	switch {
+	case bytes.Equal(appendMessage(nil, old), appendMessage(nil, next)):
+		return ImportThere
+	case x.t == nil:
+	case !x.mayOverwrite():
+		return postponed().Import
+	default:
+		x.endMessages()
+		x.saveMessageUndo(old, next, x.stateDigest(old), x.stateDigest(next))
+		r.replace(x, old, next)
+	}
+	return outcomeOf(r.Deleted, true)
 }
 
 // replacement returns a stored message with the record's content. It keeps the message's position, its thread, and what

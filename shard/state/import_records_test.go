@@ -330,6 +330,12 @@ func TestLocalChangesSurviveImports(t *testing.T) {
 	if c, _ := s.shards[0].Conversation(worldApp, "tea"); c.Name != "Coffee" || c.Policy.Joining() != JoinNobody {
 		t.Errorf("the name must follow the source, and the policy stay: %+v", c)
 	}
+	s.done("", &AddMembers{"tea", []wire.UserID{"fay"}})
+	s.done("", &Mute{Conversation: "tea", Users: []wire.UserID{"fay"}})
+	s.done("fay", &RemoveMembers{Conversation: "tea", Users: []wire.UserID{"fay"}})
+	if s.imports("tea", "a", `member "user":"fay"`); s.do("fay", &SendMessage{Conversation: "tea"}).Refusal != kernel.Muted {
+		t.Error("the import has lifted a mute")
+	}
 	// A new nickname does not protect a membership, but joining again does.
 	s.done("", &AddMembers{"tea", []wire.UserID{"cat"}})
 	s.imports("tea", "dk", `member "user":"bob","deleted":true`, `member "user":"cat","deleted":true`)
