@@ -166,7 +166,7 @@ func TestImportBringsNoErasedUserBack(t *testing.T) {
 		s.importRecords(loader.Batch{}, "aeaaeae", strings.ReplaceAll(history, `"tea"`, `"other"`))
 		for _, id := range []wire.ConversationID{"tea", "other"} {
 			s.same(s.user("bob").texts(id), []string{"reply"})
-			all := s.answerFor("", "history", `{"conversation":%q}`, id) + s.answerFor("", "get_members", `{"conversation":%q}`, id)
+			all := s.answerFor("", "history", `{"conversation":%q}`, id) + s.answerFor("", "list_members", `{"conversation":%q}`, id)
 			if strings.Contains(all, "zqx") || !strings.Contains(all, `"bob"`) || !strings.Contains(all, `"thread":"m1"`) {
 				t.Errorf("the app reads %s", all)
 			}

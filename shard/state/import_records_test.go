@@ -313,6 +313,19 @@ func TestChangedRecordsAndTheirUndo(t *testing.T) {
 	}
 }
 
+func TestUndoKeepsLaterChanges(t *testing.T) {
+	s := newImportedTea(t)
+	s.next.Import = 2
+	s.imports("tea", "cc", `member "user":"bob","nickname":"Rob"`, said("d", "ann", 4, `"edited":@9`))
+	s.done("", &SetMember{Conversation: "tea", User: "bob", Nickname: new("Bobby")})
+	s.done("ann", &EditMessage{Conversation: "tea", ID: "d", Body: []byte("mine")})
+	s.undoAll(2)
+	s.expect("tea", "cat", strings.Replace(teaShown, " d ", " mine ", 1)+"unread=0")
+	if m, _ := s.shards[0].Member(worldApp, "tea", "bob"); m.Nickname != "Bobby" {
+		t.Errorf("the nickname is %q", m.Nickname)
+	}
+}
+
 func TestLocalChangesSurviveImports(t *testing.T) {
 	s := newImportedTea(t)
 	s.done("ann", &EditMessage{Conversation: "tea", ID: "d", Body: []byte("mine")})
@@ -530,14 +543,14 @@ func TestImportKeepsOneOwner(t *testing.T) {
 
 func TestDeletedConversationCanBeRestored(t *testing.T) {
 	s := newImportedTea(t)
+	if page, _ := s.shards[0].Imports(worldApp).Ledger(&LedgerQuery{Source: "lean"}); len(page.Entries) != 0 {
+		t.Errorf("an import from LeanCloud would delete %+v", page.Entries)
+	}
 	s.next.Import = 2
 	s.imports("tea", "dr", `conversation "deleted":true`, said("e", "ann", 6, ""))
 	s.expect("tea", "bob", "no access")
 	s.undoAll(2)
 	s.expect("tea", "bob", teaShown+"unread=2@")
-	if page, _ := s.shards[0].Imports(worldApp).Ledger(&LedgerQuery{Source: "lean"}); len(page.Entries) != 0 {
-		t.Errorf("an import from LeanCloud would delete %+v", page.Entries)
-	}
 	s.send("tea", "ann", "live")
 	s.imports("tea", "k", `conversation "deleted":true`)
 }
