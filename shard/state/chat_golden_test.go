@@ -147,7 +147,7 @@ func TestChatForms(t *testing.T) {
 	fmt.Fprintf(&all, "info: %x\nmember: %x\nmessage: %x\nban: %x\npair: %s\n",
 		appendInfo(nil, info), appendMember(nil, member), appendMessage(nil, message), banned.encode(nil), PairOf("tom", "ann"))
 	fmt.Fprintf(&all, "imported head: %x\nimported entry: %x\nimported id: %x\nimported cursor: %x\n", appendHead(nil, &head{imported: *full(&importProgress{})}),
-		appendEntryRow(nil, &Entry{Kind: EntryCreated, imported: true}), appendImportedWith(nil, 7, full(&recordMarker{})), cursorRow{Read: 7, imported: true}.encode(nil))
+		appendEntryRow(nil, &Entry{Kind: EntryCreated, imported: true}), appendImported(nil, 7, full(&recordMarker{})), cursorRow{Read: 7, imported: true}.encode(nil))
 	gotInfo, _ := decodeInfo(appendInfo(nil, info))
 	gotMember, _ := decodeMember(member.User, appendMember(nil, member))
 	gotMessage, _ := decodeMessage("tea", message.Seq, appendMessage(nil, message))

@@ -60,7 +60,7 @@ func (c *conversation) indexImportedWith(t *txn, m *Message, marker *recordMarke
 	if c.idFilterGeneration == t.importedIDs.generation {
 		t.importedIDs.add(xxhash.Sum64(t.KeyBuf))
 	}
-	t.ValBuf = appendImportedWith(t.ValBuf[:0], m.Seq, marker)
+	t.ValBuf = appendImported(t.ValBuf[:0], m.Seq, marker)
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 

@@ -309,23 +309,29 @@ func (x *recordImport) deleteConversation() RecordOutcome {
 	case x.usedHere():
 		return keptHere("it was changed or has new messages in this cluster, so it is not deleted")
 	}
-	outcome, undoable := RecordOutcome{Import: ImportDeleted}, x.cmd.Import != 0 && !c.isTopic() && c.info.Expires == 0
+	outcome := RecordOutcome{Import: ImportDeleted}
 	if c.isTopic() || c.info.Expires != 0 || len(c.topicRows(x.r)) > 0 {
 		outcome.note("an undo restores neither topics nor temporary conversations")
 	}
-	if x.t == nil {
-		return outcome
-	}
-	if !x.mayOverwrite() || !c.isTopic() && outboxFull(x.t, c, c.someMembers(x.t, removeBatchSize)) {
+	if x.t != nil && !x.retract() {
 		return postponed()
 	}
+	return outcome
+}
+
+// retract deletes the root, undoably if it can. It reports false if the record must be postponed.
+func (x *recordImport) retract() bool {
+	c := x.conv
+	if !x.mayOverwrite() || !c.isTopic() && outboxFull(x.t, c, c.someMembers(x.t, removeBatchSize)) {
+		return false
+	}
 	x.closeConversation()
-	if x.absent = refused(RemarkEnded); undoable {
+	if x.absent = refused(RemarkEnded); x.cmd.Import != 0 && !c.isTopic() && c.info.Expires == 0 {
 		(&RetractConversation{ID: c.id(), Import: x.cmd.Import, Proven: x.t.Stamp}).apply(x.t, x.t.Header)
 	} else {
 		c.destroy(x.t, false)
 	}
-	return outcome
+	return true
 }
 
 func (x *recordImport) usedHere() bool {

@@ -159,20 +159,30 @@ func (x *recordImport) merge(r mergeable) RecordOutcome {
 	if outcome.Import = outcomeOf(r.IsDeleted(), old != nil); x.t == nil {
 		return outcome
 	}
-	if old != nil && !x.mayOverwrite() {
-		return postponed()
-	}
-	x.undoSaved = false
-	written := r.write(x, key)
+	written := x.writeRecord(r, old, &key, &marker)
 	if written.stops() {
 		return written
 	}
-	x.written = true
-	stored := x.digest(r.current(x, key))
-	if x.writeMarker(&key, marker.advance(&key, source, stored)); old != nil && stored != here && !x.undoSaved {
-		x.saveUndo(&key, old, here, stored)
-	}
 	outcome.note(written.Remark)
+	return outcome
+}
+
+// writeRecord stores a record with its marker, and saves the state old that it replaces, if any.
+func (x *recordImport) writeRecord(r, old mergeable, key *recordKey, marker *recordMarker) RecordOutcome {
+	if old != nil && !x.mayOverwrite() {
+		return postponed()
+	}
+	source, was := x.digest(r), x.digest(old)
+	x.undoSaved = false
+	outcome := r.write(x, *key)
+	if outcome.stops() {
+		return outcome
+	}
+	x.written = true
+	stored := x.digest(r.current(x, *key))
+	if x.writeMarker(key, marker.advance(key, source, stored)); old != nil && stored != was && !x.undoSaved {
+		x.saveUndo(key, old, was, stored)
+	}
 	return outcome
 }
 

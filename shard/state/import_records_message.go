@@ -183,7 +183,8 @@ func (r *messageImport) linkThread(x *recordImport, m *Message, outcome *RecordO
 	if r.Thread == "" || r.Deleted {
 		return
 	}
-	id, seq := r.Thread, wire.Seq(0)
+	var seq wire.Seq
+	id := r.Thread
 	switch root := x.findMessage(id); {
 	case root == nil:
 		seq = x.conv.rootSeq(x.r, id) // retention may have deleted it

@@ -271,7 +271,7 @@ func TestImportMarksItsLogEntries(t *testing.T) {
 		}
 	}
 	s.imports("gone", "ad", `conversation "name":"x"`, `conversation "deleted":true`)
-	if end, _ := s.shards[0].Listings.Ended(worldApp, "gone"); !end.IsImported() {
+	if end, _ := s.shards[0].Ended(worldApp, "gone"); !end.IsImported() {
 		t.Error("sinks would get the deletion")
 	}
 }

@@ -104,7 +104,7 @@ const (
 
 	// Imports of the history format; root is the conversation or the user. See import_records_merge.go for the keys.
 	tableRecordMarker     byte = 0x1e // | seq (8 bytes) | n (1 byte) | user, n | type (1 byte) | … | the merge base of a record, or its former state
-	tableUserRecordMarker byte = 0x1f // the same for a user's records
+	tableUserRecordMarker byte = 0x6f // the same for a user's records
 
 	// Rows that belong to a slot rather than to one conversation or user.
 	tableUnique byte = 0x60 // | n (1 byte) | app, n | 32 (1 byte) | SHA-256 of the member set (32 bytes) |  candidates of a unique conversation

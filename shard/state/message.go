@@ -246,17 +246,15 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 }
 
 // appendImported appends the row that maps an externally assigned id to its message: | version (1 byte) | sequence |.
-func appendImported(b []byte, seq wire.Seq) []byte { return appendImportedWith(b, seq, nil) }
-
-// appendImportedWith adds the marker of the message's record as a tagged field, unless it is nil.
-func appendImportedWith(b []byte, seq wire.Seq, marker *recordMarker) []byte {
+// The marker of the message's record is a tagged field, unless it is nil.
+func appendImported(b []byte, seq wire.Seq, marker *recordMarker) []byte {
 	if b = append(b, 1); marker != nil {
 		b = appendTagged(b, tagged.MessageMarker, *marker)
 	}
 	return bin.AppendUvarint(b, uint64(seq))
 }
 
-// loadImportedRow reads what appendImportedWith wrote. The sequence is 0 if there is no row.
+// loadImportedRow reads what appendImported wrote. The sequence is 0 if there is no row.
 func loadImportedRow(r kernel.Reader, s kernel.Scope, id wire.MessageID) (seq wire.Seq, marker recordMarker) {
 	b := r.Get(s.Name(nil, tableImported, string(id)))
 	if b == nil {

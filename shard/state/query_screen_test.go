@@ -47,11 +47,11 @@ Message: ID Seq Offset From Timestamp Body ContentType Mentions MentionAll Targe
 MessageMore: Carried ReplySeq Nickname Role Audience Editor Reactions Call ThreadSeq Summary StreamEnd Missed
 Carried: Traits ClientID Custom ReplyTo Quote Platform Face Thread Poll Lifetime
 userHead: Last Floor ValidAfter Logins Wills Blocks Banned Gaps Ban
-rows: Head Info Member Message Entry Exception Recalled Mention MentionAll Cursor Blocked Imported Token Day Banned Muted DeviceCursor
+rows: Head Info Member Message Entry Exception Recalled Mention MentionAll Cursor Blocked Imported Token RecordMarker Day Banned Muted DeviceCursor
   RandomToken Brought Aside Pinned Hidden Applicant Officer Notes Bond File Rank LastSent Stream Thread Topic TopicSettings JoinMark Call
   UserCalls User UserEntry Membership UserBlock UserToken Tag Devices Will Room MembershipOrder Broadcast UserRandomToken Lists Card Online
   Directory InviteLink Invitation UserInvitation Merged Hold RoomSettings Attribute Counters Private UserPrivate Scheduled Disappeared SearchFilter UnreadThread
-  Cleanup CleanupRunning ImportBase Replaced ImportedBlock Dirty Undo
+  Cleanup CleanupRunning ImportBase Replaced ImportedBlock Dirty Undo UserRecordMarker
 features: 0x800 traits: 0x80000 permissions: 15 rules: 3`
 
 func TestScreenPolicies(t *testing.T) {

@@ -218,6 +218,12 @@ func TestRestoreOfEveryTableByte(t *testing.T) {
 			}
 			continue
 		}
+		if table == tableUserRecordMarker { // no backup has it before level 23
+			if !ok || o.Pass() != 1 || o.User == "" {
+				t.Errorf("table %#x: owner %+v, %v, in pass %d; want a user's, in pass 1", table, o, ok, o.Pass())
+			}
+			continue
+		}
 		want := 1
 		switch {
 		case table == tableHead:
