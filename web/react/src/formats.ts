@@ -48,6 +48,8 @@ export class Formats {
   readonly #formatters: Partial<
     Record<keyof typeof styles, Intl.DateTimeFormat>
   > = {};
+  /** The latest result of each style. Messages often follow each other within a minute. */
+  readonly #latest: Partial<Record<keyof typeof styles, [number, string]>> = {};
   #relative?: Intl.RelativeTimeFormat;
 
   /** Times are relative to `today`. A new instance at midnight renders everything again that shows one. */
@@ -57,10 +59,15 @@ export class Formats {
   ) {}
 
   format(style: keyof typeof styles, millis: Millis): string {
-    return (this.#formatters[style] ??= new Intl.DateTimeFormat(
+    const minute = Math.floor(Number(millis) / 60_000);
+    const latest = this.#latest[style];
+    if (latest?.[0] === minute) return latest[1];
+    const text = (this.#formatters[style] ??= new Intl.DateTimeFormat(
       this.locale,
       styles[style],
     )).format(Number(millis));
+    this.#latest[style] = [minute, text];
+    return text;
   }
 
   /** "today", "yesterday", or the date. */

@@ -1,10 +1,12 @@
 // Apps test their pages in jsdom, which has no layout and no modal dialogs. The kit runs there without a setup file.
 
+let inJsdom: boolean | undefined;
+
 /** Reports whether elements have sizes. A test's stub of ResizeObserver does not give them any. */
 export function hasLayout(): boolean {
   return (
     typeof ResizeObserver !== "undefined" &&
-    !navigator.userAgent.includes("jsdom")
+    !(inJsdom ??= navigator.userAgent.includes("jsdom"))
   );
 }
 

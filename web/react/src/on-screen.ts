@@ -2,36 +2,37 @@ import { useEffect, useState, type RefObject } from "react";
 import { isAway } from "./attention.js";
 import { hasLayout } from "./layout.js";
 
-/** Below this opacity, text cannot be read. */
-const minOpacity = 0.1;
 const checkMillis = 200;
-
-/** Returns an element and its ancestors, also those around a shadow root. */
-function ancestorsOf(element: Element): Element[] {
-  const all: Element[] = [];
-  for (
-    let one: Element | undefined = element;
-    one;
-    one = one.parentElement ?? (one.parentNode as ShadowRoot | null)?.host
-  )
-    all.push(one);
-  return all;
-}
 
 /** Reports whether something opaque of the page around the kit lies over the middle of a box. */
 function isCovered(element: Element, box: DOMRectReadOnly): boolean {
   const root = element.closest(".qr-root") ?? element;
   const scope = element.getRootNode() as Document | ShadowRoot;
-  const around = ancestorsOf(root);
-  for (const one of scope.elementsFromPoint(
-    box.x + box.width / 2,
-    box.y + box.height / 2,
-  )) {
-    if (root.contains(one) || around.includes(one)) return false;
+  const point = [box.x + box.width / 2, box.y + box.height / 2] as const;
+  if (root.contains(scope.elementFromPoint(...point))) return false; // the usual case, and cheaper
+  for (const one of scope.elementsFromPoint(...point)) {
+    if (
+      root.contains(one) ||
+      one.contains((scope as ShadowRoot).host ?? root) ||
+      one.contains(root)
+    )
+      return false;
     const { backgroundColor, opacity } = getComputedStyle(one);
     if (opacity === "1" && !/rgba|\//.test(backgroundColor)) return true;
   }
   return false;
+}
+
+/** The cheap part of `canBeSeen`: the user is at the page, and the element is neither hidden nor fully transparent. */
+export function isShown(element: Element): boolean {
+  return (
+    !isAway() &&
+    (element.checkVisibility?.({
+      visibilityProperty: true,
+      opacityProperty: true,
+    }) ??
+      getComputedStyle(element).visibility === "visible")
+  );
 }
 
 /**
@@ -39,13 +40,8 @@ function isCovered(element: Element, box: DOMRectReadOnly): boolean {
  * notice that it is hidden, faded out, scaled to nothing or covered.
  */
 export function canBeSeen(element: Element): boolean {
-  if (isAway() || getComputedStyle(element).visibility !== "visible")
-    return false;
+  if (!isShown(element)) return false;
   if (!hasLayout()) return true;
-  const opacity = ancestorsOf(element).reduce(
-    (all, one) => all * Number(getComputedStyle(one).opacity),
-    1,
-  );
   const own = element.getBoundingClientRect();
   const view = element.closest(".qr-scroller")?.getBoundingClientRect() ?? own;
   const left = Math.max(own.left, 0);
@@ -53,7 +49,6 @@ export function canBeSeen(element: Element): boolean {
   const width = Math.min(own.right, innerWidth) - left;
   const height = Math.min(own.bottom, view.bottom, innerHeight) - top;
   return (
-    opacity >= minOpacity &&
     width >= 1 &&
     height >= 1 &&
     !isCovered(element, new DOMRect(left, top, width, height))

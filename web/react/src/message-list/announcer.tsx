@@ -1,4 +1,5 @@
-import { useState, type ReactNode } from "react";
+import type { Message } from "@quorate/client";
+import { memo, useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useUser, type Messages } from "../hooks/index.js";
 import { PreviewText } from "../message/preview.js";
@@ -34,13 +35,23 @@ export function Announcer({
         aria-label={strings.newMessages}
       >
         {fresh.map((message) => (
-          <p key={message.id}>
-            <SenderName message={message} />
-            {message.from && ": "}
-            <PreviewText message={message} />
-          </p>
+          <Announcement key={message.id} message={message} />
         ))}
       </div>
     </div>
   );
 }
+
+const Announcement = memo(function Announcement({
+  message,
+}: {
+  message: Message;
+}): ReactNode {
+  return (
+    <p>
+      <SenderName message={message} />
+      {message.from && ": "}
+      <PreviewText message={message} />
+    </p>
+  );
+});

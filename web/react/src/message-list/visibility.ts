@@ -1,7 +1,7 @@
 import type { Message } from "@quorate/client";
 import { isAway, onAwayChange } from "../attention.js";
 import { Throttle } from "../hooks/throttle.js";
-import { canBeSeen } from "../on-screen.js";
+import { canBeSeen, isShown } from "../on-screen.js";
 
 /** A message counts as seen if it is on screen at two checks in a row, so scrolling past it does not count. */
 const checkMillis = 200;
@@ -84,7 +84,7 @@ export class VisibilityTracker {
   #check(): void {
     this.#timer = undefined;
     for (const [row, wasVisible] of this.#candidates) {
-      const visible = canBeSeen(row);
+      const visible = wasVisible ? canBeSeen(row) : isShown(row);
       this.#candidates.set(row, visible);
       if (!visible || !wasVisible) continue;
       this.#seen.push(this.#messages.get(row)!());
