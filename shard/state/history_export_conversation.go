@@ -115,7 +115,16 @@ func (x *historyRow) readRecord(user wire.UserID, seq wire.Seq, at int64) *forma
 	return r
 }
 
+// hasCursors reports whether a user's cursors have an effect. Those of a former member have none.
+func (x *historyRow) hasCursors(user wire.UserID) bool {
+	_, isMember := loadMember(x.rows, x.conv.scope, user)
+	return isMember || x.conv.isBroadcasts()
+}
+
 func historyOfCursor(x *historyRow) {
+	if !x.hasCursors(wire.UserID(x.rest)) {
+		return
+	}
 	c := x.conv.cursorOf(x.rows, wire.UserID(x.rest))
 	r := x.readRecord(wire.UserID(x.rest), c.Read, c.ReadAt)
 	if r.Delivered = x.position(c.Delivered); r.Delivered != "" {
@@ -156,7 +165,7 @@ var asideHistory = map[byte]func(x *historyRow, a aside, m *Message) format.Reco
 
 func historyOfAside(x *historyRow) {
 	a := readAside(x.rest, x.value)
-	if a.kind == asideFollower && x.hasPosition(a.seq) { // a thread outlives the deletion of its first message
+	if a.kind == asideFollower && x.hasPosition(a.seq) && x.hasCursors(a.user) { // a thread outlives the deletion of its first message
 		var c ThreadCursor
 		x.read(&c)
 		r := x.readRecord(a.user, c.Read, c.ReadAt)

@@ -61,7 +61,7 @@ func (r *messageImport) traits() [6]recordTrait {
 
 func (r *messageImport) body() []byte {
 	if r.Poll != nil {
-		return []byte(PollText(r.Poll.Question, r.Poll.Options))
+		return wire.TypedText([]byte(PollText(r.Poll.Question, r.Poll.Options))) // as a poll that is sent
 	}
 	return r.Body
 }

@@ -1,20 +1,27 @@
 package admin
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -63,6 +70,9 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	app := callerApp(h.meta.Table(), r)
 	result, err := loader.Take(ctx, h.host, &app, &batch)
+	if err == nil && importsBroadcasts(&batch) { // chat lists show announcements only with this setting
+		err = propose.Meta(ctx, h.meta, cluster.SetAppSettings{App: app.ID, Settings: map[string]string{appsettings.SettingAnnounced: "on"}})
+	}
 	switch {
 	case errors.Is(err, loader.ErrBatch), errors.Is(err, data.ErrInvalid):
 		httpjson.Error(rw, http.StatusBadRequest, err)
@@ -89,6 +99,17 @@ func (h *Import) supports(b *loader.Batch) bool {
 	table := h.meta.Table()
 	return cluster.KnowsMerge(table) && (b.Import == 0 || cluster.Knows(table, loader.UndoLevel)) &&
 		(b.Part != loader.Records || cluster.Knows(table, loader.RecordsLevel))
+}
+
+func importsBroadcasts(b *loader.Batch) bool {
+	return b.Part == loader.Records && !b.Compare && slices.ContainsFunc(b.Items, func(item json.RawMessage) bool {
+		if !bytes.Contains(item, []byte(state.BroadcastLog)) {
+			return false
+		}
+		r, _ := format.Parse(item) // the loader has reported an error
+		c, ok := r.(*format.Conversation)
+		return ok && c.Kind == format.KindBroadcasts
+	})
 }
 
 // destinationID returns a string that identifies the destination of an import: the app, and the disks that hold its
