@@ -93,18 +93,29 @@ func (r *friendImport) store(x *recordImport) RecordOutcome {
 		return postponed()
 	}
 	outcome := x.merge(own)
-	key := relationshipKey(recordFriend, r.Friend, r.User)
-	marker := x.loadMarker(&key)
-	switch hasOwnRecord := marker.Version != 0 && marker.Source != deletedDigest; {
-	case outcome == postponed(), outcome.Import == ImportRefused, hasOwnRecord:
-	case r.Deleted && marker.Source != 0, !r.Deleted && !r.OneWay && outcome.Import != ImportKept:
-		if implied := x.merge(reverse); implied == postponed() && x.held {
+	if outcome != postponed() && r.changesReverse(x, outcome) {
+		switch implied := x.merge(reverse); {
+		case implied == postponed() && x.held:
 			return implied
-		} else if outcome.Import == ImportThere && implied.Import != ImportKept && implied != postponed() {
+		case outcome.Import == ImportThere && implied.Import != ImportKept && implied != postponed():
 			outcome.Import = implied.Import
 		}
 	}
-	return tieOutcome(outcome, !r.Deleted && own.current(x, key) != nil)
+	return tieOutcome(outcome, !r.Deleted && own.current(x, recordKey{}) != nil)
+}
+
+// changesReverse reports whether the record also applies to the other user's list, given its outcome in the user's own.
+func (r *friendImport) changesReverse(x *recordImport, own RecordOutcome) bool {
+	key := relationshipKey(recordFriend, r.Friend, r.User)
+	marker := x.loadMarker(&key)
+	switch hasOwnRecord := marker.Version != 0 && marker.Source != deletedDigest; {
+	case own.Import == ImportRefused, hasOwnRecord:
+		return false
+	case r.Deleted:
+		return marker.Source != 0
+	default:
+		return !r.OneWay && own.Import != ImportKept
+	}
 }
 
 // key gives a version only to a direction that has a record of its own. A direction that a mutual friendship implies
