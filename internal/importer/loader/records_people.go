@@ -107,7 +107,7 @@ func (t *taking) eraseUsers(ctx context.Context, b *Batch, lines []*recordLine, 
 	host, canErase := t.host.(HistoryHost)
 	tasks.ForEach(len(lines), concurrentErasures, func(i int) {
 		l := lines[i]
-		t.proposeRecords(ctx, b, l.record.Root(), lines[i:i+1])
+		t.proposeRecords(ctx, &Batch{Compare: true}, l.record.Root(), lines[i:i+1]) // a command would store its result under the user's id
 		if b.Compare || l.outcome.Import != state.ImportDeleted && l.outcome.Import != state.ImportThere {
 			return
 		}
