@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"text/tabwriter"
 
 	"github.com/quorate/quorate/internal/importer"
@@ -17,7 +18,7 @@ func (c *appImportCmd) printHistory(e *env, r *importer.Report, stopped bool) er
 		return e.printJSON(r)
 	}
 	var names []string
-	for _, t := range append(format.Types[:len(format.Types):len(format.Types)], format.Type{Name: importer.FilePart}) {
+	for _, t := range append(slices.Clip(format.Types), format.Type{Name: importer.FilePart}) {
 		if r.Parts[t.Name] != nil {
 			names = append(names, t.Name)
 		}

@@ -114,7 +114,7 @@ func (s *recordSender) store(ctx context.Context, from fs.FS, u *loader.FileUplo
 func (s *recordSender) put(ctx context.Context, u *loader.FileUpload, c *attachment) (*loader.FileStatus, error) {
 	body, err := c.open(u.Offset)
 	if err != nil {
-		return &loader.FileStatus{Refused: "it cannot be read: " + err.Error()}, nil //nolint:nilerr // the other files go on
+		return &loader.FileStatus{Refused: "it cannot be read: " + err.Error()}, nil
 	}
 	defer func() { _ = body.Close() }() // only read
 	watched := &watchedReader{r: body, left: u.File.Size - u.Offset}

@@ -140,17 +140,20 @@ func (s *sources) open(ctx context.Context, path string, h HistoryOptions, sever
 	case len(found) > 1:
 		return "", fmt.Errorf("%s has files of the formats %s and %s: separate them, or choose one with --from", path, found[0].Name, found[1].Name)
 	}
-	one := plan.Source{Reader: found[0], Files: files, Attachments: files}
-	if single := !info.IsDir() && isSingleFile(files, path); single {
-		one.Attachments = s.folderOf(path, files)
-		if several {
-			one.Prefix = filepath.ToSlash(filepath.Dir(path))
-		}
-	} else if several {
+	s.add(found[0], files, path, !info.IsDir() && isSingleFile(files, path), several)
+	return found[0].Name, nil
+}
+
+// add appends a source. The attachments of a single file are in its folder. With several paths, reports name the path.
+func (s *sources) add(r reader.Reader, files *archive.FS, path string, single, several bool) {
+	one := plan.Source{Reader: r, Files: files, Attachments: files}
+	if single {
+		one.Attachments, path = s.folderOf(path, files), filepath.Dir(path)
+	}
+	if several {
 		one.Prefix = filepath.ToSlash(path)
 	}
 	s.all, s.inputs = append(s.all, one), append(s.inputs, files)
-	return found[0].Name, nil
 }
 
 // matchingReaders returns the named reader, or those that recognise the files. With guess, files that only resemble the
