@@ -2,7 +2,6 @@ import {
   useEffect,
   useMemo,
   useState,
-  useSyncExternalStore,
   type CSSProperties,
   type ReactNode,
 } from "react";
@@ -33,6 +32,7 @@ import {
 import { ConversationHeader } from "./header/header.js";
 import { errorText } from "./error-text.js";
 import { Guard } from "./guard.js";
+import { useLatestError, useOverdue } from "./headless/banners.js";
 import type { LoadLinkPreview } from "./hooks/compose/link-preview.js";
 import { useConnection } from "./hooks/connection.js";
 import { useSession } from "./hooks/provider.js";
@@ -106,10 +106,7 @@ const defaults: Required<Components> = {
   MessageView,
   NewChat,
 };
-/** A failover is over before the banner would move the page. */
-const bannerDelayMillis = 2000;
 const redialMillis = 20_000;
-const toastMillis = 10_000;
 
 /** Gives the components inside it their theme and language, shows errors, and tells the cluster when the user is away. */
 export function ChatRoot({ children, ...props }: ChatRootProps): ReactNode {
@@ -276,12 +273,7 @@ function ConnectionBanner(): ReactNode {
   const { status, error } = useConnection();
   const lost = useNetworkLost() && status === "connected";
   const waiting = lost || status === "connecting";
-  const [overdue, setOverdue] = useState(false);
-  useEffect(() => {
-    if (!waiting) return setOverdue(false);
-    const timer = setTimeout(() => setOverdue(true), bannerDelayMillis);
-    return () => clearTimeout(timer);
-  }, [waiting]);
+  const overdue = useOverdue(waiting);
   return (
     <div role="status">
       {status === "ended" && (
@@ -302,22 +294,12 @@ function ConnectionBanner(): ReactNode {
 
 function ErrorToast(): ReactNode {
   const strings = useStrings();
-  const { error: latest } = useSession();
-  const error = useSyncExternalStore(latest.subscribe, latest.get);
-  useEffect(() => {
-    if (!error) return;
-    const timer = setTimeout(() => latest.set(undefined), toastMillis);
-    return () => clearTimeout(timer);
-  }, [latest, error]);
+  const { error, dismiss } = useLatestError();
   return (
     error && (
       <div className="qr-toast" role="alert">
         <span dir="auto">{errorText(error, strings)}</span>
-        <IconButton
-          icon="close"
-          label={strings.close}
-          onClick={() => latest.set(undefined)}
-        />
+        <IconButton icon="close" label={strings.close} onClick={dismiss} />
       </div>
     )
   );

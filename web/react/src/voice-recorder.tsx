@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { useStrings } from "./config.js";
 import { duration } from "./formats.js";
+import { maxVoiceSeconds } from "./headless/composer.js";
 import { useAttachments, type Attachments } from "./hooks/media/attachments.js";
 import { useSession } from "./hooks/provider.js";
 import { useStable } from "./hooks/resource.js";
@@ -9,8 +10,6 @@ import { onEscape } from "./keyboard.js";
 import { pauseOthers } from "./media/playback.js";
 import type { VoiceRecorderProps } from "./media/props.js";
 
-/** The recording stops after this time, and stays in the draft. */
-const maxSeconds = 600;
 /** A reload loses at most this much of a recording. */
 const sliceMillis = 500;
 /** AAC comes first because every phone plays it. */
@@ -40,7 +39,7 @@ function start(
   const began = performance.now();
   const elapsed = () => Math.round((performance.now() - began) / 100) / 10;
   const timer = setInterval(
-    () => (elapsed() < maxSeconds ? onTick(elapsed()) : recorder.stop()),
+    () => (elapsed() < maxVoiceSeconds ? onTick(elapsed()) : recorder.stop()),
     250,
   );
   recorder.ondataavailable = ({ data }) => {

@@ -1,7 +1,8 @@
 import type { Message } from "@quorate/client";
 import { useEffect, useReducer, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
-import { denialText, errorText } from "../error-text.js";
+import { denialText } from "../error-text.js";
+import { pendingEditText } from "../headless/composer.js";
 import { useAuthor } from "../headless/sender.js";
 import { accountOf } from "../hooks/announcements.js";
 import { useChat } from "../hooks/chats.js";
@@ -116,11 +117,7 @@ export function PendingEditNote({
       <Icon name="clock" />
       <div className="qr-row-body" role="status">
         <span className={failure && "qr-danger"}>
-          {!failure
-            ? strings[connected ? "editSaving" : "editWaiting"]
-            : failure.code === "conflict"
-              ? strings.editConflict
-              : strings.editFailed(errorText(failure, strings))}
+          {pendingEditText(edit, connected, strings)}
         </span>
         {!open && <small dir="auto">{text}</small>}
       </div>

@@ -7,7 +7,7 @@ import { titleOf } from "../headless/chats.js";
 import { isAnnouncements } from "../hooks/announcements.js";
 import { useFeatures } from "../hooks/features.js";
 import { useChatActions } from "../hooks/find/chat-actions.js";
-import { isMarkedUnread } from "../hooks/find/unread-mark.js";
+import { hasUnread } from "../hooks/find/unread-mark.js";
 import type { ChatMenuProps } from "./props.js";
 import { QuietItems } from "./quiet-items.js";
 
@@ -54,10 +54,7 @@ export function ChatMenu({
       />
     );
   const own = !isAnnouncements(chat.conversation);
-  const unread =
-    chat.unread > 0n ||
-    chat.unreadThreads + chat.unreadTopics > 0 ||
-    isMarkedUnread(chat);
+  const unread = hasUnread(chat);
   return (
     <Dialog label={title} anchor={anchor} onClose={onClose}>
       {on.pinChats && (

@@ -1,10 +1,7 @@
+import { photoQuality, photoScale } from "../headless/photo-size.js";
 import type { Stripped } from "../hooks/media/metadata.js";
 import type { PreparedPhoto } from "../hooks/media/photo.js";
 
-const longSide = 2560;
-/** No side is scaled below this, so that a long screenshot stays readable. */
-const shortSide = 1440;
-const quality = 0.85;
 /** A smaller picture of the right size is not encoded again. */
 const smallBytes = 2 ** 20;
 /** Decoding takes four bytes a pixel. A larger picture is only stripped. */
@@ -50,7 +47,7 @@ export async function scalePhoto(
       const file = await canvas.convertToBlob({
         type:
           type === "image/jpeg" || isOpaque(pen) ? "image/jpeg" : "image/png",
-        quality,
+        quality: photoQuality,
       });
       if (!lossless || mustTurn || file.size < lossless.size)
         return { file, preview, media: { width, height } };
@@ -70,11 +67,7 @@ async function draw(source: Blob, orientation: number) {
   const full = await createImageBitmap(source);
   let small = full;
   try {
-    const sides = [full.width, full.height];
-    const factor = Math.min(
-      Math.max(longSide / Math.max(...sides), shortSide / Math.min(...sides)),
-      1,
-    );
+    const factor = photoScale(full.width, full.height);
     const width = Math.round(full.width * factor);
     const height = Math.round(full.height * factor);
     if (factor < 1)

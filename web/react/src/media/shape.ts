@@ -1,5 +1,3 @@
-import type { CSSProperties } from "react";
-
 type Size = { width?: number; height?: number };
 
 /** Reports whether a picture is read from top to bottom, such as the screenshot of a whole page. */
@@ -8,7 +6,11 @@ export function isLong({ width, height }: Size): boolean {
 }
 
 /** Returns a picture's box. It is known before the picture has loaded, so the list does not move then. */
-export function boxOf({ width, height }: Size): CSSProperties {
+export function boxOf({ width, height }: Size): {
+  width: number;
+  aspectRatio: number;
+  objectPosition?: "top";
+} {
   const ratio =
     width && height ? Math.min(Math.max(width / height, 0.5), 6) : 4 / 3;
   return {
@@ -17,3 +19,7 @@ export function boxOf({ width, height }: Size): CSSProperties {
     objectPosition: isLong({ width, height }) ? "top" : undefined,
   };
 }
+
+/** Reports whether every platform can show a picture of this type. */
+export const isPicture = (type: string) =>
+  /^image\/(png|jpeg|gif|webp|avif)$/.test(type);

@@ -1,10 +1,10 @@
-import { textOf } from "@quorate/client";
 import { useRef, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
+import { trayOf } from "../headless/composer.js";
 import { useFeatures } from "../hooks/features.js";
 import { useAttachments } from "../hooks/media/attachments.js";
 import type { PendingFile } from "../hooks/media/pending-files.js";
-import { isReady, maxPendingFiles } from "../hooks/media/pending-files.js";
+import { maxPendingFiles } from "../hooks/media/pending-files.js";
 import { Icon, IconButton } from "../icon.js";
 import { LocalAudio } from "../message/player.js";
 import { useDrop } from "./drop.js";
@@ -17,25 +17,13 @@ export function AttachmentTray({
   thread,
 }: AttachmentTrayProps): ReactNode {
   const strings = useStrings();
-  const { files, waiting, add, remove, tooMany, original, setOriginal } =
-    useAttachments(conversation, thread);
+  const attachments = useAttachments(conversation, thread);
+  const { add, remove, tooMany, original, setOriginal } = attachments;
   const ref = useRef<HTMLDivElement>(null);
   useDrop(ref, !!thread, useFeatures(conversation).files ? add : undefined);
-  const shown = files.filter(({ status }) => status !== "recording");
+  const { shown, preparing, problems, captions } = trayOf(attachments);
   const has = (kind: PendingFile["kind"]) =>
     shown.some((one) => one.kind === kind);
-  const preparing = waiting.filter(
-    (one) => one.status === "preparing" && !isReady(one),
-  );
-  const problems = [...waiting, ...files].filter(
-    (one) => !isReady(one) && ["unstripped", "lost"].includes(one.status),
-  );
-  const messages = new Map(
-    waiting.map(({ message }) => [message!.id, message!]),
-  );
-  const captions = [...messages.values()]
-    .flatMap(({ draft, later = [] }) => [draft, ...later])
-    .flatMap((draft) => textOf(draft) || []);
   const discard = (id: string) => {
     remove(id);
     ref.current?.parentElement?.querySelector("textarea")?.focus();

@@ -1,4 +1,4 @@
-import { Kind, Preset, type Chat, type TimelineTarget } from "@quorate/client";
+import { type TimelineTarget } from "@quorate/client";
 import {
   forwardRef,
   memo,
@@ -6,20 +6,21 @@ import {
   useEffect,
   useRef,
   useState,
-  useSyncExternalStore,
   type KeyboardEvent,
   type ReactNode,
 } from "react";
 import type { CustomContainerComponentProps } from "virtua";
 import { useConfig } from "../config.js";
 import { errorText } from "../error-text.js";
-import { useChatFields } from "../hooks/chats.js";
+import {
+  useListStart,
+  useOnSend,
+  useOwnDelivered,
+  type ListStart,
+} from "../headless/list.js";
 import { useNotices } from "../hooks/actions/notices.js";
 import { useSelection } from "../hooks/actions/selection.js";
-import { useDelivered } from "../hooks/delivered.js";
-import { useConnection, useMarkRead, useMessages } from "../hooks/index.js";
-import { useRights } from "../hooks/people/rights.js";
-import { useSession } from "../hooks/provider.js";
+import { useMarkRead, useMessages } from "../hooks/index.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
 import { moveFocus, onEscape } from "../keyboard.js";
@@ -47,13 +48,8 @@ export interface MessageListProps {
 }
 
 const highlightMillis = 2500;
-/** After this long without a node, stored messages count as read too. A failover is shorter. */
-const offlineMillis = 1500;
-/** A longer list is assumed to have a message of the user, because each render would search it. */
-const maxSearched = 1000;
 const bufferPixels = 600;
 const maxKeptRows = 60;
-const fieldsAfterStart = ["peer", "peerErased", "preset"] as const;
 
 /** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
 export function MessageList(props: MessageListProps): ReactNode {
@@ -64,45 +60,8 @@ export function MessageList(props: MessageListProps): ReactNode {
 
 /** Shows stored messages until the cluster says where the unread ones begin, and then opens the list there. */
 function FromFirstUnread(props: MessageListProps): ReactNode {
-  const { chats } = useSession();
-  const current = useSyncExternalStore(chats.subscribe, () => chats.current);
-  const [start, setStart] = useState<{ unread?: { seq: bigint } }>();
-  const chat = useChatFields<keyof Chat>(
-    props.conversation,
-    start && fieldsAfterStart,
-  );
-  const room = useRights(props.conversation).info?.kind === Kind.ROOM;
-  const unreachable = !!useConnection().error;
-  const [offline, setOffline] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setOffline(unreachable), offlineMillis);
-    return () => clearTimeout(timer);
-  }, [unreachable]);
-  if (!start && current && chat !== undefined)
-    setStart(
-      chat?.unread && !props.thread
-        ? { unread: { seq: chat.readSeq + 1n } }
-        : {},
-    );
-  return (
-    <OpenList
-      key={start?.unread?.seq}
-      {...props}
-      firstUnread={start?.unread}
-      marksRead={!!start || offline}
-      direct={!!(chat?.peer || chat?.peerErased)}
-      room={room}
-      community={chat?.preset === Preset.COMMUNITY}
-    />
-  );
-}
-
-interface OpenListProps extends MessageListProps {
-  firstUnread?: { seq: bigint };
-  marksRead: boolean;
-  direct: boolean;
-  room: boolean;
-  community: boolean;
+  const start = useListStart(props.conversation, props.thread);
+  return <OpenList key={start.firstUnread?.seq} {...props} {...start} />;
 }
 
 const OpenList = memo(function OpenList({
@@ -116,7 +75,7 @@ const OpenList = memo(function OpenList({
   room,
   direct,
   community,
-}: OpenListProps): ReactNode {
+}: MessageListProps & ListStart): ReactNode {
   const { strings, Notices, SelectionBar } = useConfig();
   const position = usePosition(conversation, thread);
   const [left] = useState(() => (at ? undefined : position.get()));
@@ -131,12 +90,7 @@ const OpenList = memo(function OpenList({
     position.set,
     room,
   );
-  const { user } = useSession();
-  const wrote =
-    !room &&
-    (timeline.messages.length > maxSearched ||
-      timeline.messages.some(({ from }) => from === user));
-  const isDelivered = useDelivered(wrote ? conversation : "");
+  const isDelivered = useOwnDelivered(conversation, timeline.messages, room);
   const notices = useNotices(thread ? "" : conversation, timeline);
   const { selected, toggle, clear } = useSelection(timeline.messages);
   const endSelection = () => {
@@ -295,31 +249,6 @@ const Rows = forwardRef<HTMLDivElement, CustomContainerComponentProps>(
     );
   },
 );
-
-/** Calls back when the user sends a message to the conversation or thread. */
-function useOnSend(
-  conversation: string,
-  thread: string,
-  callback: () => void,
-): void {
-  const { outbox } = useSession();
-  const onSend = useStable(callback);
-  const newest = useRef("");
-  useEffect(() => {
-    const since = Date.now();
-    return outbox.subscribe(() => {
-      const last = outbox.unsent.at(-1);
-      if (!last || last.millis < since || last.clientId <= newest.current)
-        return;
-      newest.current = last.clientId;
-      if (
-        last.conversation === conversation &&
-        (last.draft.thread ?? "") === thread
-      )
-        onSend();
-    });
-  }, [outbox, conversation, thread, onSend]);
-}
 
 /** The arrows move from message to message, starting at the last one on screen. End goes to the newest. */
 function navigate(

@@ -1,6 +1,7 @@
 import type { Media, Message } from "@quorate/client";
 import { useState, type CSSProperties, type ReactNode } from "react";
 import { useConfig } from "../config.js";
+import { mapUrlOf } from "../headless/text.js";
 import { useFileLink } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
@@ -41,11 +42,7 @@ export function Attachment({
         <div className="qr-card">
           <Icon name="location" />
           <span className="qr-row-body">
-            <Link
-              href={`https://www.openstreetmap.org/?mlat=${latitude}&mlon=${longitude}`}
-            >
-              {strings.location}
-            </Link>
+            <Link href={mapUrlOf(what.value)}>{strings.location}</Link>
             <small dir="ltr">
               {latitude.toFixed(4)}, {longitude.toFixed(4)}
             </small>

@@ -2,6 +2,7 @@ import type { Poll } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { Confirm } from "../dialog.js";
+import { pollNoteOf } from "../headless/text.js";
 import { usePoll } from "../hooks/actions/poll.js";
 import { Icon } from "../icon.js";
 import type { MessageContentProps } from "../props.js";
@@ -55,17 +56,7 @@ export function PollView({
           </button>
         ))}
         <small dir="auto">
-          {[
-            strings.votes(voters),
-            poll.multiple && strings.multipleChoice,
-            poll.anonymous && strings.anonymous,
-            closed
-              ? strings.pollClosed
-              : poll.closesMillis > 0n &&
-                strings.pollCloses(formats.format("full", poll.closesMillis)),
-          ]
-            .filter(Boolean)
-            .join(" · ")}
+          {pollNoteOf(poll, { voters, closed }, strings, formats)}
         </small>
       </div>
       <div className="qr-poll-actions">

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { isSafeLink, splitText } from "../headless/text.js";
 import { findLinks } from "./links.js";
 
 /** A link that opens in a new tab. With any scheme but http, https and mailto, it is only its text. */
@@ -9,7 +10,7 @@ export function Link({
   href?: string;
   children?: ReactNode;
 }): ReactNode {
-  if (!/^(https?:\/\/|mailto:)/i.test(href)) return children;
+  if (!isSafeLink(href)) return children;
   return (
     <a
       href={href}
@@ -42,21 +43,12 @@ export function linkMarks(text: string): Mark[] {
   }));
 }
 
-/** Of marks that overlap, the first is shown. */
 function withMarks(text: string, marks: Mark[]): ReactNode {
   if (marks.length === 0) return text;
-  const parts: ReactNode[] = [];
-  let done = 0;
-  for (const { start, end, node } of marks) {
-    if (start < done) continue;
-    parts.push(text.slice(done, start), node);
-    done = end;
-  }
   // A page translator replaces text nodes, so React must not change those among links.
   return (
     <span key={text + marks.map(({ end }) => end).join()}>
-      {parts}
-      {text.slice(done)}
+      {splitText(text, marks, ({ node }) => node)}
     </span>
   );
 }

@@ -18,7 +18,7 @@ import {
 } from "../hooks/index.js";
 import { useRequest } from "../hooks/resource.js";
 import { useObjectUrl } from "../media/object-url.js";
-import { boxOf } from "../media/shape.js";
+import { isPicture, boxOf } from "../media/shape.js";
 import { FileCard } from "./attachment.js";
 import { useMessageFrame } from "./frame.js";
 import { LocalAudio } from "./player.js";
@@ -112,9 +112,6 @@ export function UnsentFiles({
     </>
   );
 }
-
-const isPicture = (type: string) =>
-  /^image\/(png|jpeg|gif|webp|avif)$/.test(type);
 
 function UnsentFileView({
   clientId,

@@ -2,15 +2,15 @@ import { Role } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { Menu, MenuItem } from "../dialog.js";
-import { useName } from "../hooks/people.js";
+import {
+  restrictionOptions,
+  useMemberMenu,
+  type MemberQuestion,
+} from "../headless/members.js";
 import { useGroupActions } from "../hooks/people/group.js";
-import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
-import type { IconName } from "../icon.js";
 import { FormDialog, SelectField, TextField } from "./form.js";
 import type { MemberMenuProps } from "./props.js";
-
-type Question = "role" | "transfer" | "mute" | "remove" | "ban";
 
 export function MemberMenu({
   conversation,
@@ -18,61 +18,16 @@ export function MemberMenu({
   member,
 }: MemberMenuProps): ReactNode {
   const strings = useStrings();
-  const { client, report } = useSession();
-  const rights = useRights(conversation);
+  const { report } = useSession();
   const actions = useGroupActions(conversation);
-  const profileName = useName(user);
-  const name = member?.nickname || profileName;
-  const [asking, ask] = useState<Question>();
-  const policy = rights.info?.policy;
-  const roles = Object.keys(policy?.roles ?? {}).sort();
-  const manager = member?.role === Role.MANAGER;
-  const until = Number(member?.mutedUntilMillis ?? 0);
-  const muted = until < 0 || until > client.serverMillis;
-  const appoints = member && rights.may("appoint");
-  const entries: [
-    unknown,
-    IconName,
-    string,
-    Question | (() => Promise<unknown>),
-  ][] = [
-    [
-      appoints &&
-        (manager || (policy?.managers && rights.role >= Role.MANAGER)),
-      "shield",
-      manager ? strings.dismissManager : strings.makeManager,
-      () => actions.setRank(user, manager ? Role.MEMBER : Role.MANAGER),
-    ],
-    [appoints && roles.length > 0, "edit", strings.assignRole, "role"],
-    [
-      appoints && rights.role === Role.OWNER,
-      "person",
-      strings.makeOwner,
-      "transfer",
-    ],
-    [rights.may("mute") && !muted, "muted", strings.muteMember, "mute"],
-    // A room does not say who is muted.
-    [
-      rights.may("mute") && (muted || !member),
-      "bell",
-      strings.unmuteMember,
-      () => actions.unmute(user),
-    ],
-    [member && rights.may("remove"), "close", strings.remove, "remove"],
-    [rights.may("ban"), "ban", strings.banMember, "ban"],
-  ];
-  const offered = rights.outranks(user, member)
-    ? entries.filter(([may]) => may)
-    : [];
+  const { name, roles, items } = useMemberMenu(conversation, user, member);
+  const [asking, ask] = useState<MemberQuestion>();
   const duration = (seconds: number) => (
     <SelectField
       label={strings.howLong}
       name="seconds"
       defaultValue={seconds}
-      options={[600, 3600, 86_400, 604_800, 0].map((one) => [
-        one,
-        one ? strings.lifetime(one) : strings.untilLifted,
-      ])}
+      options={restrictionOptions(strings)}
     />
   );
   const reason = (
@@ -85,16 +40,18 @@ export function MemberMenu({
   const form = { label: name, onClose: () => ask(undefined) };
   return (
     <>
-      {offered.length > 0 && (
+      {items.length > 0 && (
         <Menu icon="more" label={strings.manageMember(name)}>
-          {offered.map(([, icon, label, then]) => (
+          {items.map(({ icon, label, danger, action }) => (
             <MenuItem
               key={label}
               icon={icon}
               label={label}
-              danger={then === "remove" || then === "ban"}
+              danger={danger}
               onClick={() =>
-                typeof then === "string" ? ask(then) : void then().catch(report)
+                typeof action === "string"
+                  ? ask(action)
+                  : void action().catch(report)
               }
             />
           ))}

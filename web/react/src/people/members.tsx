@@ -1,19 +1,13 @@
-import {
-  Join,
-  Kind,
-  Preset,
-  Role,
-  communityOf,
-  type Member,
-} from "@quorate/client";
+import { Join, Role, communityOf, type Member } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { MenuItem } from "../dialog.js";
 import { SearchField } from "../find/search-field.js";
+import { groupViewOf } from "../headless/members.js";
 import { useFeatures } from "../hooks/features.js";
 import { useMembers } from "../hooks/members.js";
 import { useGroupActions } from "../hooks/people/group.js";
-import { useRights, type Action } from "../hooks/people/rights.js";
+import { useRights } from "../hooks/people/rights.js";
 import { useClient } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
 import { PagedList } from "../paged-list.js";
@@ -31,7 +25,6 @@ import type { MembersProps } from "./props.js";
 
 /** A shorter list needs no search. */
 const searchFrom = 10;
-const settingsRights: Action[] = ["change", "configure", "approve", "mute"];
 
 export function Members({
   conversation: opened,
@@ -57,22 +50,18 @@ export function Members({
   const onClose = () => open(undefined);
   const { info, member } = rights;
   const { policy } = info ?? {};
-  const group = info && policy?.preset !== Preset.PAIR;
-  const room = info?.kind === Kind.ROOM;
+  const { group, room, reportable, configurable } = groupViewOf(
+    conversation,
+    rights,
+  );
   const dissolve = room ? strings.deleteRoom : strings.dissolve;
   const exit = dialog === "leave" ? strings.leave : dissolve;
   const joinable =
     policy?.join === Join.ANYONE || policy?.join === Join.APPROVAL;
-  const reportable =
-    features.report &&
-    group &&
-    info.kind !== Kind.SYSTEM &&
-    !conversation.includes("~") &&
-    rights.role !== Role.OWNER;
   const stays = rights.denial("leave")?.reason === "ownerStays";
   return (
     <div className="qr-column qr-members">
-      {group && (
+      {info && group && (
         <div className="qr-commands">
           <GroupCard info={info}>
             {policy?.findable || policy?.join === Join.ANYONE ? (
@@ -106,7 +95,7 @@ export function Members({
               <JoinRequestCount conversation={conversation} />
             </button>
           )}
-          {settingsRights.some((action) => rights.may(action)) && (
+          {configurable && (
             <MenuItem
               icon="settings"
               label={room ? strings.roomSettings : strings.groupSettings}
@@ -132,7 +121,7 @@ export function Members({
       {!room && <MemberList conversation={conversation} />}
       <div className="qr-group-exits">
         {stays && <small>{strings.deniedOwnerStays}</small>}
-        {reportable && (
+        {reportable && features.report && (
           <Button onClick={() => open("report")}>
             {strings.reportGroupTitle}
           </Button>

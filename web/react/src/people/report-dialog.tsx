@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
+import { reportReasons, reportTitle } from "../headless/report.js";
 import { useReport } from "../hooks/people/contact.js";
 import { Button, FormDialog, SelectField, TextField } from "./form.js";
 import type { ReportDialogProps } from "./props.js";
@@ -12,12 +13,7 @@ export function ReportDialog({
   const strings = useStrings();
   const report = useReport();
   const [sent, setSent] = useState(false);
-  const label =
-    "user" in target
-      ? strings.reportUserTitle
-      : target.id
-        ? strings.reportMessageTitle
-        : strings.reportGroupTitle;
+  const label = reportTitle(target, strings);
   if (sent)
     return (
       <Dialog label={label} onClose={onClose}>
@@ -33,7 +29,6 @@ export function ReportDialog({
     <FormDialog
       label={label}
       action={strings.sendReport}
-      // Moderators get the same word for a category from every language.
       onSubmit={(field) =>
         report(
           target,
@@ -46,12 +41,7 @@ export function ReportDialog({
       <SelectField
         label={strings.reasonLabel}
         name="category"
-        options={[
-          ["spam", strings.reportSpam],
-          ["harassment", strings.reportHarassment],
-          ["illegal", strings.reportIllegal],
-          ["other", strings.reportOther],
-        ]}
+        options={reportReasons(strings)}
       />
       <TextField
         label={strings.reportDetails}

@@ -8,6 +8,12 @@ export const unreadMark = 2n;
 export const isMarkedUnread = ({ marks }: Pick<Chat, "marks">): boolean =>
   (marks & unreadMark) !== 0n;
 
+/** Reports whether a chat has anything to mark as read. */
+export const hasUnread = (chat: Chat): boolean =>
+  chat.unread > 0n ||
+  chat.unreadThreads + chat.unreadTopics > 0 ||
+  isMarkedUnread(chat);
+
 /** Removes a chat's unread mark when the user opens it. A mark that is set while it is open stays. */
 export function useClearUnreadMark(open: string): void {
   const conversation = communityOf(open) ?? open;
