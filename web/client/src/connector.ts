@@ -193,6 +193,7 @@ export class Connector {
     const {
       app,
       device,
+      defaultDevice,
       platform,
       tag,
       will,
@@ -207,7 +208,9 @@ export class Connector {
       chunks: true,
       app,
       token,
-      device,
+      // A session's own token has its device.
+      device:
+        device ?? (this.#token || namesDevice(token) ? "" : defaultDevice),
       platform,
       background: this.background,
       login: this.#login,
@@ -266,5 +269,14 @@ export class Connector {
     } finally {
       this.identity.settled.resolve(undefined);
     }
+  }
+}
+
+function namesDevice(token: string): boolean {
+  try {
+    const claims = token.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/");
+    return !!(JSON.parse(atob(claims)) as { dev?: string }).dev;
+  } catch {
+    return false; // it is no JWT, or the node will say what is wrong with it
   }
 }

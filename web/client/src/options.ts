@@ -56,6 +56,8 @@ export interface Options {
   token: string | (() => string | Promise<string>);
   /** Names the device among the user's. */
   device?: string;
+  /** Like `device`, but it gives way to a token that names a device, where `device` would be refused. */
+  defaultDevice?: string;
   /** Describes the client to people in the list of devices, such as "Firefox · Windows". It is cut at 100 bytes. Default: such a label in a browser, and otherwise "quorate-ts". */
   agent?: string;
   /** Shown in the list of devices: android, ios, ipad, web, windows, mac or linux. */
