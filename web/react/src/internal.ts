@@ -12,6 +12,7 @@ export * from "./headless/photo-size.js";
 export * from "./headless/report.js";
 export * from "./headless/text.js";
 export { unsentLabels } from "./headless/chats.js";
+export { scriptDirectionOf } from "./headless/preview.js";
 export { isAnnouncements } from "./hooks/announcements.js";
 export { Cell } from "./hooks/cell.js";
 export { hasUnread, useClearUnreadMark } from "./hooks/find/unread-mark.js";

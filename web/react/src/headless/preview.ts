@@ -82,7 +82,12 @@ export function directionOf(
     (left, { start, end }) => left.slice(0, start) + left.slice(end),
     text,
   );
-  const letter = /\p{L}/u.exec(rest.replace(/[@＠]\S+/g, ""))?.[0];
+  return scriptDirectionOf(rest.replace(/[@＠]\S+/g, ""));
+}
+
+/** Returns the direction of a text's first letter. */
+export function scriptDirectionOf(text: string): "auto" | "ltr" | "rtl" {
+  const letter = /\p{L}/u.exec(text)?.[0];
   if (!letter) return "auto";
   return /[\u0590-\u08ff\ufb1d-\ufefc]/.test(letter) ? "rtl" : "ltr";
 }

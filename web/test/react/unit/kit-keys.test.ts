@@ -25,7 +25,7 @@ function keysOf(file: RegExp, name: string): string[] {
 test.each([
   ["English text", /^locales.\w+\.ts$/, "\\w+En|en|required"],
   ["Chinese text", /^locales.\w+\.ts$/, "\\w+Zh|zh"],
-  ["icon", /\bicons?\.tsx?$/, "\\w+Icons|paths"],
+  ["icon", /\bicons?\.tsx?$/, "\\w+Icons|iconPaths"],
 ])("each %s is defined once", (kind, file, name) => {
   const keys = keysOf(file, name);
   expect(keys.filter((key, index) => keys.indexOf(key) < index)).toEqual([]);
