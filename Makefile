@@ -53,7 +53,7 @@ test: ## Run the quick tests; with FULL=1, all that CI runs
 # a change to what it covers: docs/design/testing.md has the list. ".ci/run release-check" first installs their tools.
 guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide python-guide
 release-check: ## Run the long and the random checks, which CI leaves out
-	$(MAKE) -j1 --keep-going limits firefox leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
+	$(MAKE) -j1 --keep-going limits firefox phone-export leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
 	  mutants sim fuzz c-fuzz c-windows c-godot csharp-mono csharp-webgl kubernetes query-costs integration-all SEEDS=101-150
 
 # A client that cannot run fails these targets, where "make clients" would skip it.
@@ -78,7 +78,7 @@ lint: $(TOOLS)/golangci-lint ## Run the Go linters
 	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck docs/examples/setup deploy/profile.sh deploy/publish.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test client/csharp/Tests~/Mono/build.sh
+	shellcheck docs/examples/setup web/react-native/test/offline.sh deploy/profile.sh deploy/publish.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test client/csharp/Tests~/Mono/build.sh
 
 .PHONY: actionlint scan
 actionlint:
@@ -285,6 +285,25 @@ web-generate: web/node_modules/.package-lock.json ## Regenerate the committed co
 
 web/node_modules/.package-lock.json: web/package-lock.json
 	cd web && npm ci --no-audit --no-fund --ignore-scripts
+	@touch $@
+
+# The React Native kit: format, types and lint, and its tests in Jest as iOS and as Android, and in Chromium.
+# They run in a network namespace with only loopback, so they need ip and user namespaces.
+.PHONY: phone phone-export phone-example
+phone_modules := web/node_modules/.package-lock.json web/react-native/node_modules/.package-lock.json
+phone: build $(phone_modules)
+	cd web/react-native && npm run --silent check && npm run --silent test && npm run --silent test:browser
+
+# Hermes bundles of its example and of its guide's app, from the packed packages outside the checkout.
+phone-export: $(phone_modules)
+	cd web/react-native && npm run --silent test:export
+
+phone-example: $(phone_modules) ## Start the example app for phones, beside "make run"
+	cd web/react-native && npm run --silent build && cd example && \
+	  EXPO_NO_TELEMETRY=1 EXPO_NO_TYPESCRIPT_SETUP=1 ../node_modules/.bin/expo start $(ARGS)
+
+web/react-native/node_modules/.package-lock.json: web/react-native/package-lock.json
+	cd web/react-native && npm ci --no-audit --no-fund --ignore-scripts
 	@touch $@
 
 # Follows docs/tutorial.md and the guides' first example in a new directory, with the packed packages and Chromium.

@@ -10,6 +10,7 @@ export default defineConfig(
       "client/src/gen",
       "server/src/gen",
       "*/page",
+      "react-native", // it has its own dependencies and configuration
       "test/packaging/types",
       "test/packaging/server",
     ],

@@ -23,7 +23,9 @@ function requestsIn(bytes: Uint8Array): string[] {
 
 /** Returns the guide's app as a script for a browser. Only its native modules and its server are replaced. */
 function bundleGuide(server: string, settings: object): Promise<string> {
-  let { code } = codeBlocks("docs/guides/react-native.md")[0]!;
+  let { code } = codeBlocks("docs/guides/react-native.md").find(
+    ({ heading }) => heading === "Build your own screens",
+  )!;
   for (const [native, replacement] of Object.entries({
     'import "react-native-get-random-values";': "",
     'import AsyncStorage from "@react-native-async-storage/async-storage";': `

@@ -1,0 +1,70 @@
+import * as Notifications from "expo-notifications";
+import {
+  PermissionError,
+  type PushAdapter,
+  type PushToken,
+} from "../adapters.js";
+
+/** The options of `createPush`. */
+export interface PushOptions {
+  /** Whether an iPhone's token is for Apple's sandbox, as in builds from Xcode. Default: in development builds. */
+  sandbox?: boolean;
+  /** Names the cluster's credentials, if they are not the default ones. */
+  profile?: string;
+}
+
+/** Only Expo's own push service fills `content.data` on both platforms. */
+function payloadOf({
+  request: { content, trigger },
+}: Notifications.Notification): Record<string, unknown> {
+  const raw = trigger as Partial<Notifications.PushNotificationTrigger> | null;
+  return { ...raw?.remoteMessage?.data, ...raw?.payload, ...content.data };
+}
+
+/** Returns an adapter for APNs and FCM, from `expo-notifications`. The cluster sends to them directly. Expo Go cannot receive them. */
+export function createPush({
+  sandbox = __DEV__,
+  profile,
+}: PushOptions = {}): PushAdapter {
+  const tokenOf = ({ type, data }: Notifications.DevicePushToken): PushToken =>
+    type === "ios"
+      ? { service: "apns", token: String(data), sandbox, profile }
+      : { service: "fcm", token: String(data), profile };
+  return {
+    async token(ask) {
+      let permission = await Notifications.getPermissionsAsync();
+      if (ask && !permission.granted && permission.canAskAgain)
+        permission = await Notifications.requestPermissionsAsync();
+      const provisional =
+        permission.ios?.status ===
+        Notifications.IosAuthorizationStatus.PROVISIONAL;
+      if (!permission.granted && !provisional)
+        throw new PermissionError("notifications");
+      return tokenOf(await Notifications.getDevicePushTokenAsync());
+    },
+    onToken(listener) {
+      const subscription = Notifications.addPushTokenListener((token) =>
+        listener(tokenOf(token)),
+      );
+      return () => subscription.remove();
+    },
+    onTap(listener) {
+      const take = (response: Notifications.NotificationResponse | null) => {
+        if (!response) return;
+        // Or the next subscriber would open that chat again.
+        Notifications.clearLastNotificationResponse();
+        listener(payloadOf(response.notification));
+      };
+      take(Notifications.getLastNotificationResponse());
+      const subscription =
+        Notifications.addNotificationResponseReceivedListener(take);
+      return () => subscription.remove();
+    },
+    setBadge: Notifications.setBadgeCountAsync,
+    async dismiss(matches) {
+      for (const one of await Notifications.getPresentedNotificationsAsync())
+        if (matches(payloadOf(one)))
+          await Notifications.dismissNotificationAsync(one.request.identifier);
+    },
+  };
+}

@@ -1,0 +1,14 @@
+export * from "./adapters.js";
+export { useColors } from "./config.js";
+export { useNotificationTaps } from "./device/push.js";
+export { ChatScreen, Messenger, type MessengerProps } from "./messenger.js";
+export { ChatProvider, type ChatProviderProps } from "./provider.js";
+export type { Navigate, Route, ScreenProps } from "./route.js";
+export { ChatListScreen } from "./screens/chat-list.js";
+export { ConversationScreen } from "./screens/conversation.js";
+export { GroupSettingsScreen } from "./screens/group-settings.js";
+export { MembersScreen } from "./screens/members.js";
+export { NewChatScreen } from "./screens/new-chat.js";
+export { ProfileScreen } from "./screens/profile.js";
+export { ThreadScreen } from "./screens/thread.js";
+export type { PhoneStrings } from "./strings.js";

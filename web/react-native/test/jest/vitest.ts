@@ -1,0 +1,2 @@
+// What web/test/lib/cluster.ts imports from Vitest.
+export const { beforeAll, afterAll } = globalThis;
