@@ -5,6 +5,7 @@ export default defineConfig({
   test: {
     ...web.test,
     projects: undefined,
+    hookTimeout: 600_000, // Metro starts without a cache
     include: ["test/**/*.test.ts"],
   },
 });
