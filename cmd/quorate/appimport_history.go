@@ -123,6 +123,7 @@ func (f *historyFlags) downloader() (_ *download.Client, err error) {
 // importHistory imports or translates any source but LeanCloud. It returns [importer.ErrLeanCloud], and does nothing,
 // if the paths and the flags are for LeanCloud's importer.
 func (c *appImportCmd) importHistory(ctx context.Context, e *env, o importer.Options, h importer.HistoryOptions) error {
+	defer limitImportHeap(ctx)()
 	var report *importer.Report
 	var err error
 	switch flag := c.leanCloudFlag(); {

@@ -50,6 +50,7 @@ type historyRun struct {
 	tally   *tally
 	plan    *plan.Plan
 	memory  *memory
+	leavers leavers
 }
 
 // History imports files in the history format, or another service's export. It returns [ErrLeanCloud], and does
@@ -84,6 +85,9 @@ func History(ctx context.Context, o Options, h HistoryOptions) (*Report, error) 
 	}
 	if err == nil {
 		err = r.refuseInvalid()
+	}
+	if err == nil {
+		err = r.findLeavers(ctx)
 	}
 	if err == nil {
 		err = r.saveIDs(ids)
@@ -154,6 +158,9 @@ func (r *historyRun) sendAll(ctx context.Context, node *loader.Answer) (err erro
 		r.Say("progress cannot be saved, so the next run sends everything again: %v", err)
 	}
 	s := newRecordSender(r)
+	if err := s.removeLeavers(ctx); err != nil {
+		return err
+	}
 	for stage := range plan.Stages {
 		if err := s.sendStage(ctx, stage); err != nil {
 			return err

@@ -24,12 +24,13 @@ type recordSender struct {
 
 	transfers chan struct{} // one for each attachment in progress
 	began     time.Time
+	total     int64        // records to send
 	answered  atomic.Int64 // records
-	skipped   int64        // records that an earlier run has sent
+	skipped   int64        // records that need not be sent
 }
 
 func newRecordSender(r *historyRun) *recordSender {
-	return &recordSender{historyRun: r, transfers: make(chan struct{}, 2*r.Parallel), began: clock.System()}
+	return &recordSender{historyRun: r, transfers: make(chan struct{}, 2*r.Parallel), began: clock.System(), total: r.plan.Records}
 }
 
 // sendStage returns when all records of a stage have been answered.
@@ -37,6 +38,9 @@ func (s *recordSender) sendStage(ctx context.Context, stage int) error {
 	return s.inLanes(ctx, maxRecords, s.sendBatch, func(out *lanes) error {
 		c := newChunk(loader.Records)
 		err := s.plan.Each(stage, func(e *plan.Entry) error {
+			if s.skipsLeaver(e) {
+				return nil
+			}
 			at := s.plan.Position(e)
 			i := item{text: bytes.Clone(e.Line), key: e.Root, file: at.File, number: at.Line, part: s.tally.parts[e.Type]}
 			if e.HasFiles {
@@ -75,7 +79,7 @@ func (s *recordSender) progress() {
 	if !s.tally.isTimeToSay() {
 		return
 	}
-	answered, all := s.answered.Load(), s.plan.Records
+	answered, all := s.answered.Load(), s.total
 	done := answered + s.skipped
 	left := time.Duration(float64(clock.System().Sub(s.began)) * float64(all-done) / float64(max(answered, 1)))
 	s.Say("%d of %s (%d%%); about %v left", done, plural.Of(all, "record", "records"), 100*done/max(all, 1), left.Round(time.Second))

@@ -17,7 +17,8 @@ import (
 // of the record types.
 const FilePart = "file"
 
-// tally fills in the report of an import of history.
+// tally fills in the report of an import of history. It removes credentials from the texts that may quote the input, and
+// from the names of files, which download tools derive from URLs.
 type tally struct {
 	options *Options
 	report  *Report
@@ -67,13 +68,14 @@ func (t *tally) Duplicate(recordType int) {
 
 // Invalid implements [plan.Observer].
 func (t *tally) Invalid(at reader.Position, recordType int, cause error) {
+	text := format.WithoutCredentials(cause.Error())
 	if recordType != plan.NoType {
 		t.parts[recordType].Left++
 	}
 	if t.report.Invalid.Count++; len(t.report.Invalid.First) < maxListed {
-		t.report.Invalid.First = append(t.report.Invalid.First, at.String()+": "+cause.Error())
+		t.report.Invalid.First = append(t.report.Invalid.First, at.String()+": "+text)
 	}
-	t.options.Left(Remark{File: at.File, Line: at.Line, Text: cause.Error()})
+	t.options.Left(Remark{File: at.File, Line: at.Line, Text: text})
 }
 
 // Lost implements [plan.Observer]. It is safe for concurrent use.
@@ -86,12 +88,12 @@ func (t *tally) Lost(at reader.Position, what string, n int) {
 
 // Ignored implements [plan.Observer].
 func (t *tally) Ignored(file, reason string) {
-	t.report.Skipped = append(t.report.Skipped, Skipped{File: file, Reason: reason})
+	t.report.Skipped = append(t.report.Skipped, Skipped{File: format.WithoutCredentials(file), Reason: reason})
 }
 
 // refuseFile reports an attachment that is not stored.
 func (t *tally) refuseFile(at reader.Position, name, cause string) {
-	p, r := t.files, Remark{File: at.File, Line: at.Line, Text: fmt.Sprintf("%.100q: %s", name, cause)}
+	p, r := t.files, Remark{File: at.File, Line: at.Line, Text: format.WithoutCredentials(fmt.Sprintf("%.100q: %s", name, cause))}
 	p.countOutcome(loader.OutcomeRefused)
 	p.explain(r)
 	t.options.Left(r)

@@ -18,6 +18,8 @@ type Imports struct {
 	Erased     []wire.UserID         `json:"erased,omitempty"` // at most MaxCandidates
 	Retraction wire.ConversationID   `json:"retraction,omitempty"`
 	Records    []byte                `json:"records,omitempty"` // an encoded [state.ImportRecords]
+
+	Members map[wire.ConversationID][]byte `json:"members,omitempty"` // at most MaxCandidates cursors
 }
 
 // ImportCursor is a position among a conversation's members or messages.
@@ -38,6 +40,7 @@ type ImportsAnswer struct {
 	Erased     []wire.UserID     `json:"erased,omitempty"`
 
 	Retraction *state.RetractConversation `json:"retraction,omitempty"`
+	Members    []state.ImportedMembers    `json:"members,omitempty"`
 }
 
 func (q *Imports) answer(e executor, all *Answer) (err error) {
@@ -46,7 +49,7 @@ func (q *Imports) answer(e executor, all *Answer) (err error) {
 	}
 	imports, a := e.st.Imports(e.app), &ImportsAnswer{}
 	switch all.Imports = a; {
-	case len(q.Erased) > MaxCandidates, q.Overridden != nil && len(q.Overridden.Messages) > state.MaxImported:
+	case len(q.Erased)+len(q.Members) > MaxCandidates, q.Overridden != nil && len(q.Overridden.Messages) > state.MaxImported:
 		err = wire.Errorf(wire.CodeLimit, "", "too many users or messages in one query")
 	case q.State != nil:
 		a.State, err = imports.MergeState(q.State.Conversation, q.State.After)
@@ -62,6 +65,8 @@ func (q *Imports) answer(e executor, all *Answer) (err error) {
 		a.Overridden, err = imports.Overridden(q.Overridden)
 	case q.Records != nil:
 		a.Preview, err = imports.PreviewRecords(q.Records)
+	case q.Members != nil:
+		a.Members, err = imports.Members(q.Members)
 	case q.Retraction != "":
 		a.Retraction, err = imports.Retraction(q.Retraction)
 	default:

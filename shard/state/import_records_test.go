@@ -33,7 +33,7 @@ func importRecordsExample() *ImportRecords {
 
 // notInCommands has the fields of records that the root implies, or that the loader converts or consumes.
 var notInCommands = []string{
-	"InConversation.Conversation", "Conversation.ID", "Conversation.Community", "Conversation.Account", "Reaction.Time",
+	"InConversation.Conversation", "Conversation.ID", "Conversation.Community", "Conversation.Account", "Conversation.CompleteMembers", "Reaction.Time",
 	"Message.Text", "Message.Content", "Message.Custom", "Message.Location", "Message.Elements",
 	"File.Path", "File.URL", "File.Name", "File.Type", "File.Size", "File.Width", "File.Height", "File.Seconds", "File.Author",
 }

@@ -172,6 +172,8 @@ type Answer struct {
 	Outcomes string `json:"outcomes,omitempty"`
 	// RecordsApp is the app's id, in the answer to an empty batch. It is empty below [RecordsLevel].
 	RecordsApp wire.AppID `json:"recordsApp,omitempty"`
+	// Members answers [MemberCursor] items. It has no page for a conversation without an imported member list.
+	Members []state.ImportedMembers `json:"members,omitempty"`
 }
 
 // Revision grows when nodes import more of a line than before, so that such lines are sent again.
@@ -219,6 +221,9 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if b.Part == Records && b.Op == "" {
 		t.records(ctx, b)
 		return &t.answer, nil
+	}
+	if b.Part == Records && b.Op == OpList {
+		return &t.answer, t.listMembers(ctx, b)
 	}
 	if b.Op == OpFileURLs {
 		return &t.answer, (&objects{t, host.Objects()}).fileURLs(ctx, b)

@@ -13,7 +13,8 @@ type Op string
 // The other operations. A client finds what was deleted in the source by comparing the entries of
 // OpList with the keys of a complete fetch, and sends the difference with OpRetract.
 const (
-	// OpList returns a page of what imports have stored, starting at Batch.After. It has no items.
+	// OpList returns a page of what imports have stored, starting at Batch.After. It has no items, except for
+	// [Records]: see [MemberCursor].
 	OpList Op = "list"
 	// OpRetract removes what was deleted in the source. Each item is the key of an entry, as a JSON string.
 	OpRetract Op = "retract"

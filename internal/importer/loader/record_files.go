@@ -89,7 +89,7 @@ func FileUploads(r format.Record) (uploads []FileUpload) {
 			sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%s\x00%s\x00%d", in, id, f.ID, address, seen[address]))
 			f.ID = hex.EncodeToString(sum[:16])
 		}
-		f.Name = safeFileName(cmp.Or(f.Name, path.Base(address)))
+		f.Name = safeFileName(format.WithoutCredentials(cmp.Or(f.Name, path.Base(address))))
 		uploads = append(uploads, FileUpload{Conversation: in, From: owner, File: f})
 	}
 	return uploads

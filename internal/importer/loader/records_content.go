@@ -103,10 +103,17 @@ func (l *recordLine) composeBody(m *format.Message) {
 
 func (l *recordLine) composeElements(m *format.Message) {
 	var elements []*pb.Element
-	missing := false
+	missing, cleaned := false, false
 	for _, f := range m.Files {
 		missing = missing || f.ID == "" && f.URL == ""
+		if link := f.URL; f.ID == "" { // it is not stored, so every reader gets the source's URL
+			f.URL, f.Name = format.WithoutCredentials(link), format.WithoutCredentials(f.Name)
+			cleaned = cleaned || f.URL != link
+		}
 		elements = append(elements, fileElement(f))
+	}
+	if cleaned {
+		l.note("a credential is removed from the link to a file")
 	}
 	if missing {
 		l.note("the content of a file is missing, so the message only has its name")

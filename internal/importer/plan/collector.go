@@ -212,6 +212,7 @@ func (c *collector) sort(from origin, order uint64, r format.Record) error {
 	if !c.encode(from, r) {
 		return nil
 	}
+	c.plan.note(r)
 	e := &c.entry
 	e.describe(r)
 	e.Line, e.origin = c.line, from

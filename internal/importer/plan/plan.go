@@ -17,6 +17,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/reader"
 	"github.com/quorate/quorate/internal/importer/spool"
 )
@@ -71,6 +72,10 @@ const defaultSortMemory = 48 << 20
 type Plan struct {
 	// Records is the number of records in the plan.
 	Records int64
+	// Newest is the latest time at which the records show that something happened. The files were made after it.
+	Newest format.Time
+	// HasCompleteMembers says that some conversation has [format.Conversation.CompleteMembers].
+	HasCompleteMembers bool
 
 	observer Observer
 	seed     maphash.Seed

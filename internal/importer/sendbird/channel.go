@@ -41,7 +41,8 @@ func (a app) channel(row translate.Row) {
 }
 
 func (a app) describe(row translate.Row, c *translate.Chat) {
-	c.Name, c.Created, c.MemberCount = row.String("name"), row.Time("created_at"), row.Int("joined_member_count")
+	c.Name, c.Created = row.String("name"), row.Time("created_at")
+	c.Count(row, "joined_member_count")
 	c.Muted, c.Deleted = row.Bool("freeze"), row.Bool("is_removed") || c.Deleted
 	if row.IsObject("created_by") {
 		c.Creator = row.Object.Object("created_by").User("user_id")

@@ -5,6 +5,7 @@
 package slack
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -171,6 +172,7 @@ func (w *workspace) conversation(row translate.Row, file string) *channel {
 	if file == publicChannels || file == privateChannels {
 		chat.Name = name // that of a group chat is generated
 	}
+	chat.MemberCount, chat.Counted = int64(len(members)), bytes.HasPrefix(row.Raw("members"), []byte("["))
 	w.access(row, chat, file)
 	for _, key := range []string{"topic", "purpose"} {
 		text, _ := w.text(row.Object.Object(key).String("value"))

@@ -96,8 +96,10 @@ func (a *app) entity(row translate.Row, kind string, in wire.ConversationID) {
 		a.user(row, 1)
 	case "device":
 		a.device(row, "")
-	case "channel":
-		a.channel(row)
+	case "channel": // of an import file, unless it counts its members
+		if id := a.channel(row); id != "" {
+			a.Chat(row.At, id).ListsAll = !row.HasKey("cid")
+		}
 	case "member", "channel_member":
 		a.member(row, in)
 	case "message":
@@ -173,10 +175,13 @@ func custom(o *translate.Object) format.Properties {
 }
 
 // label returns the name or image of a user or channel. These are custom data, so they may be of any type.
-func label(properties format.Properties, name string) (text string) {
-	if raw := properties[name]; len(raw) > 0 && raw[0] == '"' {
+func label(properties *format.Properties, name string) (text string) {
+	if raw := (*properties)[name]; len(raw) > 0 && raw[0] == '"' {
 		_ = json.Unmarshal(raw, &text) // it is a valid string
-		delete(properties, name)
+		delete(*properties, name)
+	}
+	if len(*properties) == 0 {
+		*properties = nil // an emptied map keeps its memory
 	}
 	return text
 }
@@ -191,7 +196,8 @@ func (a *app) channel(row translate.Row) wire.ConversationID {
 	kind, name, _ := strings.Cut(string(id), ":")
 	c.Distinct, c.Fixed, c.Preferred = strings.HasPrefix(name, distinctPrefix), true, kind == "messaging"
 	c.Creator, c.Created, c.Updated = a.userIn(row, "created_by", "created_by_id"), row.Time("created_at"), row.Time("updated_at")
-	c.Muted, c.MemberCount = row.Bool("frozen"), row.Int("member_count")
+	c.Muted = row.Bool("frozen")
+	c.Count(row, "member_count")
 	c.Closed, c.Deleted = row.Bool("disabled") || c.Closed, row.Time("deleted_at") != 0 || c.Deleted
 	c.Truncated = max(c.Truncated, row.Time("truncated_at"))
 	c.Policy.SlowSeconds, c.Policy.MentionAll = uint32(min(max(row.Int("cooldown"), 0), maxCooldown)), translate.Member
@@ -208,8 +214,9 @@ func (a *app) channel(row translate.Row) wire.ConversationID {
 	row.Skip("config", "own_capabilities", "last_message_at", "message_count", "truncated_by", "hidden", "hide_messages_before", "muted",
 		"mute_expires_at", "blocked", "auto_translation_enabled", "auto_translation_language")
 	c.Properties = custom(row.Object)
-	c.Name = label(c.Properties, "name")
-	c.Properties = translate.With(c.Properties, "avatar", label(c.Properties, "image"))
+	c.Name = label(&c.Properties, "name")
+	avatar := label(&c.Properties, "image")
+	c.Properties = translate.With(c.Properties, "avatar", avatar)
 	return id
 }
 

@@ -45,7 +45,7 @@ func (a *app) user(row translate.Row, rank int64) wire.UserID {
 	row.Skip("created_at", "online", "revoke_tokens_issued_before", "avg_response_time", "bypass_moderation", "latest_hidden_channels",
 		"unread_count", "total_unread_count", "total_unread_count_by_team", "unread_channels", "unread_threads")
 	u.Properties = custom(row.Object)
-	u.Name, u.Avatar = label(u.Properties, "name"), label(u.Properties, "image")
+	u.Name, u.Avatar = label(&u.Properties, "name"), label(&u.Properties, "image")
 	if !bare || rank > 0 {
 		a.Profile(row, u, 2*int64(u.Updated)+rank)
 	}

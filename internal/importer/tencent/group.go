@@ -42,7 +42,7 @@ func (a app) group(row translate.Row, _ string) {
 		c.Policy.Invite = translate.Manager
 	}
 	if c.Kind != format.KindRoom {
-		c.MemberCount = row.Int("MemberNum")
+		c.Count(row, "MemberNum")
 	}
 	for _, member := range row.Objects("MemberList") {
 		a.member(inner(row, member), id)

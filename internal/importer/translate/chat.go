@@ -34,11 +34,16 @@ type Chat struct {
 	Preferred bool
 	// MemberCount is how many members the source has counted. It may list fewer.
 	MemberCount int64
+	// Counted says that MemberCount is known. See [Chat.Count].
+	Counted bool
+	// ListsAll says that the source does not count the members, but lists all of them if it lists any.
+	ListsAll bool
 	// Closed says that the source lets no member read it.
 	Closed bool
 	// Truncated hides the messages that were sent until then.
 	Truncated format.Time
 
+	number   int32 // its position in [Output.chats], from 1
 	people   table[wire.UserID, Person]
 	senders  []wire.UserID // the first three, which are enough to rule out a direct chat
 	targeted bool
@@ -66,7 +71,7 @@ const MarkHidden = 8
 func (o *Output) Chat(at reader.Position, id wire.ConversationID) *Chat {
 	c, added := o.chats.get(id)
 	if added {
-		c.ID, c.At = id, at
+		c.ID, c.At, c.number = id, at, int32(len(o.chats.all))
 	}
 	return c
 }
@@ -94,6 +99,29 @@ func (c *Chat) Join(row Row, user wire.UserID) *Person {
 	p := c.Person(row.At, user)
 	p.IsMember = p.IsMember || row.Err() == nil
 	return p
+}
+
+// Count reads the number of members from a field, which a row may lack.
+func (c *Chat) Count(row Row, field string) {
+	c.MemberCount = row.Int(field)
+	c.Counted = c.MemberCount > 0 || string(row.Raw(field)) == "0"
+}
+
+// hasAllMembers reports whether the files are known to list every member. A source may count those who are excluded.
+func (c *Chat) hasAllMembers() bool {
+	var listed, members int64
+	for _, p := range c.people.all {
+		if p.IsMember {
+			listed++
+		}
+		if p.isMember() {
+			members++
+		}
+	}
+	if c.Counted {
+		return c.MemberCount == members || c.MemberCount == listed
+	}
+	return c.ListsAll && listed > 0
 }
 
 func (c *Chat) noteMessage(m *Message) {
@@ -181,6 +209,7 @@ func (o *Output) sendChat(c *Chat) {
 		o.LostIf(c.Name != "", c.At, "the names of direct chats are not imported")
 		record.Policy, record.Name, record.Creator = nil, "", ""
 	case "":
+		record.CompleteMembers = !o.invalid && c.hasAllMembers()
 		o.LostIf(c.Distinct && members == 2, c.At, "chats of two users that cannot be their direct chat become private groups")
 		if members > smallGroup {
 			c.Policy.MemberLimit = largeGroup

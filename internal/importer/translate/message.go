@@ -3,6 +3,7 @@ package translate
 import (
 	"cmp"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"maps"
 	"math"
@@ -41,25 +42,29 @@ func digestOf(a, b string) digest {
 	return digest(sum[:len(digest{})])
 }
 
-// indexed is what is known about a message between the passes. It describes the copy that counts.
+// indexed is what is known about a message between the passes. It describes the copy that counts. It has no pointer, so
+// the garbage collector does not scan the index.
 type indexed struct {
-	chat      *Chat
 	rank      int64
 	time      format.Time
+	chat      int32 // see [Chat.number]; 0: the message is unknown
 	reactions int32 // counted by the source, and not sent yet
 	withheld  bool
 	removed   bool // deleted or recalled
 	sent      bool
 }
 
-func (i indexed) hidden() bool {
-	return i.chat != nil && (i.withheld || i.chat.Deleted || i.time <= i.chat.Truncated)
+// chatOf returns the conversation of a known message.
+func (o *Output) chatOf(i indexed) *Chat { return o.chats.all[i.chat-1] }
+
+func (o *Output) hidden(i indexed) bool {
+	return i.chat != 0 && (i.withheld || o.chatOf(i).Deleted || i.time <= o.chatOf(i).Truncated)
 }
 
 // isSent reports whether a message is imported with its content.
 func (o *Output) isSent(conversation wire.ConversationID, id wire.MessageID) bool {
 	known := o.messages[o.key(conversation, id)]
-	return known.chat != nil && known.chat.ID == conversation && !known.hidden() && !known.removed
+	return known.chat != 0 && o.chatOf(known).ID == conversation && !o.hidden(known) && !known.removed
 }
 
 const thirdUsers = "reactions and votes of third users in direct chats are not imported"
@@ -77,8 +82,10 @@ func (o *Output) key(conversation wire.ConversationID, id wire.MessageID) digest
 	return digestOf(string(conversation), string(id))
 }
 
-func (m *Message) tieKey() digest {
-	return digestOf(string(m.Conversation), strconv.FormatInt(int64(m.Time), 10))
+// tieKey can be short: a collision only makes the messages of two ties wait for each other.
+func (m *Message) tieKey() uint64 {
+	key := digestOf(string(m.Conversation), strconv.FormatInt(int64(m.Time), 10))
+	return binary.BigEndian.Uint64(key[:])
 }
 
 // rank orders the copies of a message.
@@ -106,10 +113,10 @@ func (o *Output) Message(row Row, m *Message) {
 	switch {
 	case o.survey:
 		o.index(key, m)
-	case known.chat == nil: // the reader could not translate it in the first pass
+	case known.chat == 0: // the reader could not translate it in the first pass
 		o.index(key, m)
 		o.Message(row, m)
-	case known.chat.ID != m.Conversation:
+	case o.chatOf(known).ID != m.Conversation:
 		row.Fail(errors.New("a message in another conversation has the same id"))
 	case known.sent || m.rank() < known.rank:
 		o.Lost(row.At, "repeated copies of a message are imported once", 1)
@@ -122,18 +129,19 @@ func (o *Output) Message(row Row, m *Message) {
 
 func (o *Output) index(key digest, m *Message) {
 	known, chat := o.messages[key], o.Chat(m.at, m.Conversation)
-	if known.chat == nil && m.Order != 0 {
+	if known.chat == 0 && m.Order != 0 {
 		// Most messages are alone in their time, and get no tie of their own.
-		t, seen := o.ties[m.tieKey()]
-		if seen && t == nil {
-			t = &tie{count: 1}
-		}
-		if o.ties[m.tieKey()] = t; t != nil {
+		at := m.tieKey()
+		if t := o.ties[at]; t != nil {
 			t.count++
+		} else if _, seen := o.times[at]; seen {
+			o.ties[at] = &tie{count: 2}
+		} else if o.survey {
+			o.times[at] = struct{}{}
 		}
 	}
-	if known.chat == nil || m.rank() > known.rank {
-		known.chat, known.rank, known.time = chat, m.rank(), m.Time
+	if known.chat == 0 || m.rank() > known.rank {
+		known.chat, known.rank, known.time = chat.number, m.rank(), m.Time
 		known.withheld, known.removed = m.Withheld != "", m.Deleted || m.Recalled
 		o.messages[key] = known
 	}
@@ -165,7 +173,7 @@ func (o *Output) release(t *tie) {
 func (o *Output) send(m *Message) {
 	key := o.key(m.Conversation, m.ID)
 	known := o.messages[key]
-	if known.hidden() {
+	if o.hidden(known) {
 		o.Lost(m.at, cmp.Or(m.Withheld, "truncated messages, and those of conversations that are not imported, are left out"), 1)
 		return
 	}
@@ -173,7 +181,7 @@ func (o *Output) send(m *Message) {
 		o.emit(m.at, &format.Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Deletion: m.Deletion})
 		return
 	}
-	if known.chat.excludes(m.From) {
+	if o.chatOf(known).excludes(m.From) {
 		m.From, m.SenderName = "", cmp.Or(m.SenderName, o.Name(m.From), string(m.From))
 		o.Lost(m.at, "messages of bots and other third users in direct chats come from the app, with their sender's name", 1)
 	}
@@ -200,7 +208,7 @@ func (o *Output) send(m *Message) {
 	}
 	for _, v := range m.votes {
 		v.InConversation, v.Message = in, id
-		if o.LostIf(known.chat.excludes(v.User), m.at, thirdUsers); !known.chat.excludes(v.User) {
+		if o.LostIf(o.chatOf(known).excludes(v.User), m.at, thirdUsers); !o.chatOf(known).excludes(v.User) {
 			o.once(m.at, &v)
 		}
 	}
@@ -242,7 +250,7 @@ func (o *Output) detach(m *Message, id *wire.MessageID) {
 		*id = ""
 		return
 	}
-	if target := o.messages[o.key(m.Conversation, *id)]; target.hidden() || target.chat != nil && target.chat.ID != m.Conversation {
+	if target := o.messages[o.key(m.Conversation, *id)]; o.hidden(target) || target.chat != 0 && o.chatOf(target).ID != m.Conversation {
 		*id = ""
 		o.Lost(m.at, "replies to a hidden message, or to one in another conversation, become ordinary messages", 1)
 	}
@@ -258,14 +266,14 @@ func (o *Output) Reaction(row Row, r format.Reaction) {
 func (o *Output) react(at reader.Position, r format.Reaction) {
 	key := o.key(r.Conversation, r.Message)
 	switch known := o.messages[key]; {
-	case known.chat == nil:
+	case known.chat == 0:
 		o.Lost(at, "reactions to messages that are not in the files are not imported", 1)
-	case known.hidden() || known.removed:
+	case o.hidden(known) || known.removed:
 		o.Lost(at, "reactions to deleted or hidden messages are not imported", 1)
-	case known.chat.excludes(r.User):
+	case o.chatOf(known).excludes(r.User):
 		o.Lost(at, thirdUsers, 1)
 	default:
-		if r.Conversation = known.chat.ID; o.once(at, &r) {
+		if r.Conversation = o.chatOf(known).ID; o.once(at, &r) {
 			known.reactions--
 			o.messages[key] = known
 		}
@@ -274,15 +282,14 @@ func (o *Output) react(at reader.Position, r format.Reaction) {
 
 func (o *Output) finishMessages() {
 	// A tie is incomplete only if copies of a message differ in their time.
-	maps.DeleteFunc(o.ties, func(_ digest, t *tie) bool { return t == nil || len(t.waiting) == 0 })
-	for _, key := range slices.SortedFunc(maps.Keys(o.ties), func(a, b digest) int { return slices.Compare(a[:], b[:]) }) {
+	for _, key := range slices.Sorted(maps.Keys(o.ties)) {
 		o.release(o.ties[key])
 	}
-	missing := map[*Chat]int{}
+	missing := map[int32]int{}
 	for _, known := range o.messages {
 		missing[known.chat] += max(int(known.reactions), 0)
 	}
 	for _, c := range o.chats.all {
-		o.Lost(c.At, "reactions that the source counts, but whose users it does not list, are not imported", missing[c])
+		o.Lost(c.At, "reactions that the source counts, but whose users it does not list, are not imported", missing[c.number])
 	}
 }

@@ -40,16 +40,18 @@ type Output struct {
 	attachmentDirs []string
 	sink           reader.Sink
 	survey         bool  // it is the first pass
+	invalid        bool  // some input is left out, so no member list is known to be complete
 	err            error // the sink's
 
 	users     table[wire.UserID, profile]
 	chats     table[wire.ConversationID, Chat]
 	described []*Chat // by the current row
 	messages  map[digest]indexed
-	ties      map[digest]*tie
-	sent      map[digest]bool // the keys of the records that went through Record
-	used      map[string]bool // the files that were read or attached
-	unknown   map[string]bool // the descriptions that name a field or type of the source
+	times     map[uint64]struct{} // the tie keys that the first pass has seen
+	ties      map[uint64]*tie     // those that several messages have
+	sent      map[digest]bool     // the keys of the records that went through Record
+	used      map[string]bool     // the files that were read or attached
+	unknown   map[string]bool     // the descriptions that name a field or type of the source
 }
 
 // table keeps values in the order in which they were first needed.
@@ -74,7 +76,7 @@ func (t *table[K, V]) get(key K) (v *V, added bool) {
 func Run(files fs.FS, sink reader.Sink, read func(*Output) error) error {
 	o := &Output{
 		files: files, sink: sink, survey: true,
-		messages: map[digest]indexed{}, ties: map[digest]*tie{}, sent: map[digest]bool{},
+		messages: map[digest]indexed{}, times: map[uint64]struct{}{}, ties: map[uint64]*tie{}, sent: map[digest]bool{},
 		used: map[string]bool{}, unknown: map[string]bool{},
 	}
 	o.attachmentDirs, _ = fs.Glob(files, "*/"+archive.AttachmentDir) // the pattern is valid
@@ -82,7 +84,7 @@ func Run(files fs.FS, sink reader.Sink, read func(*Output) error) error {
 	if err := read(o); err != nil {
 		return err
 	}
-	o.survey = false
+	o.survey, o.times = false, nil
 	o.chooseDirectChats()
 	if err := read(o); err != nil {
 		return err
@@ -149,6 +151,7 @@ func (o *Output) AllRows(ctx context.Context, lists []string, visit func(Row)) e
 
 func (o *Output) emit(at reader.Position, r format.Record) {
 	if !o.survey && o.err == nil {
+		o.removeCredentials(at, r)
 		o.err = o.sink.Record(at, r)
 	}
 }
@@ -175,7 +178,7 @@ func (o *Output) once(at reader.Position, r format.Record) (sent bool) {
 
 // Invalid reports input that cannot be translated.
 func (o *Output) Invalid(at reader.Position, cause error) {
-	if !o.survey {
+	if o.invalid = true; !o.survey {
 		o.sink.Invalid(at, cause)
 	}
 }
