@@ -46,6 +46,9 @@ func (c *recordCluster) send(_ context.Context, b *loader.Batch) (*loader.Answer
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	a := &loader.Answer{RecordsApp: "app", Place: "here", Import: 1, Revision: loader.MergeRevision}
+	if b.Op == loader.OpList { // it keeps no member lists
+		return a, nil
+	}
 	if c.before != nil && len(b.Items) > 0 {
 		if err := c.before(b); err != nil {
 			return nil, err
