@@ -222,6 +222,9 @@ func (r *messageImport) update(x *recordImport, old *Message) RecordOutcome {
 	if r.Deleted && old.Deleted {
 		return unchanged()
 	}
+	if old.Deleted && marker.Source == 0 { // its digest is 0, as if there had never been a message
+		return keptHere(remarkChangedHere)
+	}
 	if source == marker.Source && here == marker.Stored {
 		r.attachFiles(x, old) // their content may have been missing before
 		return unchanged()

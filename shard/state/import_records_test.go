@@ -670,3 +670,13 @@ func BenchmarkImportRecords(b *testing.B) {
 		}
 	}
 }
+
+// An app's own export names the messages that were sent here.
+func TestImportDoesNotRestoreADeletedLiveMessage(t *testing.T) {
+	s, pair := newRecordScenario(t), PairOf("ann", "bob")
+	s.imports(pair, "a", `conversation "kind":"direct","users":["ann","bob"]`)
+	id := s.send(pair, "ann", "regret")
+	s.done("", &DeleteMessage{Conversation: pair, ID: id})
+	s.imports(pair, "k", fmt.Sprintf(`message "id":%q,"from":"ann","text":"regret","time":%d`, id, s.stamp))
+	s.expect(pair, "bob", "unread=0")
+}
