@@ -46,7 +46,8 @@ func (r *mergedImport) key(x *recordImport) (recordKey, RecordOutcome) {
 			return key, keptHere("its bundle was deleted here, or another file has its id")
 		}
 	}
-	fits := len(r.SenderName) <= MaxPersonName && len(r.SenderAvatar) <= maxAvatarBytes && len(r.ContentType) <= maxContentType
+	fits := len(r.SenderName) <= MaxPersonName && len(r.SenderAvatar) <= maxAvatarBytes && len(r.ContentType) <= maxContentType &&
+		len(r.Body) <= maxImportedBody && len(r.Custom) <= maxImportedCustom
 	return key, refuseUnless(fits && r.Bundle != "" && r.Bundle != r.Within && r.Position != 0 && r.Position <= MaxMerged, "it exceeds the limits of a merged message")
 }
 

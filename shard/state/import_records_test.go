@@ -680,3 +680,14 @@ func TestImportDoesNotRestoreADeletedLiveMessage(t *testing.T) {
 	s.imports(pair, "k", fmt.Sprintf(`message "id":%q,"from":"ann","text":"regret","time":%d`, id, s.stamp))
 	s.expect(pair, "bob", "unread=0")
 }
+
+func TestImportedMergedMessageFitsInAFrame(t *testing.T) {
+	s := newImportedTea(t)
+	merged := func(body, custom int) format.Record {
+		return &format.MergedMessage{Bundle: "f", Position: 1, Body: make([]byte, body), Custom: make([]byte, custom)}
+	}
+	c := &ImportRecords{Conversation: "tea", Records: []format.Record{merged(maxImportedBody+1, 0), merged(0, maxImportedCustom+1), merged(maxImportedBody, maxImportedCustom)}}
+	if letters, remarks := s.describe(s.done("", c).Data); letters != "rra" {
+		t.Errorf("the outcomes are %s: %s", letters, remarks)
+	}
+}
