@@ -197,6 +197,7 @@ func (r *messageImport) fillCall(x *recordImport, more *MessageMore) {
 	}
 	if len(c.Missed) > 0 {
 		more.Traits, more.Missed = more.Traits|TraitMissed, distinct(append(slices.Clone(c.Missed), r.From))
+		more.Missed = slices.DeleteFunc(more.Missed, func(u wire.UserID) bool { return u == "" }) // the app may be the caller
 	}
 }
 
