@@ -47,6 +47,7 @@ type fakeLog struct {
 	floor   wire.Offset
 	policy  state.Policy
 	read    map[wire.UserID]wire.Seq
+	from    wire.Offset // the users' history begins after it
 	known   wire.Offset // what a stale state knows
 }
 
@@ -99,7 +100,7 @@ func (w *world) grant(log state.LogKey, user wire.UserID) Grant {
 	case !l.members[user]:
 		return Grant{Refusal: kernel.NotMember}
 	}
-	g := Grant{Last: wire.Offset(len(l.entries)), Floor: l.floor, Read: l.read[user], Notices: l.policy.Notices, Present: !l.policy.Members}
+	g := Grant{Last: wire.Offset(len(l.entries)), Floor: l.floor, From: l.from, Read: l.read[user], Notices: l.policy.Notices, Present: !l.policy.Members}
 	if w.stale {
 		g.Last = l.known
 	}

@@ -244,10 +244,25 @@ func (l *lockedTail) pushed(p push) {
 	}
 	d := delivery{push: p, upto: upto, last: f.last, policy: state.Policy{Notices: f.notices}, selective: slices.ContainsFunc(p.entries, f.isSelective), oldest: oldestMessage(p.entries)}
 	d.withheld = slices.ContainsFunc(p.entries, f.isWithheld)
+	if slices.ContainsFunc(p.entries, (*state.Entry).MayPredateMembers) {
+		t.suspendLocked(f)
+	}
 	t.fanOutLocked(f, &d)
 	if slices.ContainsFunc(p.entries, (*state.Entry).EndsPast) {
 		for _, sub := range f.subs {
 			t.registerLocked(sub) // the policy now hides earlier history; the answer has the user's new first visible offset
+		}
+	}
+}
+
+// suspendLocked stops the delivery to a log's users until the hub has checked their access again. Its answer has their
+// new first visible offset, and makes them read what they have missed from the log. An earlier registration may have been
+// answered before the change, so it is replaced.
+func (t *shardTail) suspendLocked(f *followedLog) {
+	for _, sub := range f.subs {
+		if sub.set.user != "" {
+			t.registerLocked(sub)
+			sub.waiting.suspended = true
 		}
 	}
 }

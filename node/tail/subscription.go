@@ -107,6 +107,7 @@ type pendingRegistration struct {
 	removed      wire.Offset // an entry that arrived meanwhile has removed the user at this offset; 0: none
 	read         wire.Seq    // the highest read cursor pushed in the meantime
 	rechecked    bool        // a second attempt has been scheduled (see [recheck]); there is at most one
+	suspended    bool        // nothing is delivered before the answer; see [shardTail.suspendLocked]
 	willReceived uint64      // when registering again: the number of the last [Will] delivered before this request
 	done         func(Started, error)
 }

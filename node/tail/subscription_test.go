@@ -6,6 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -87,5 +88,24 @@ func TestSetLimits(t *testing.T) {
 		if n := len(ben.set.all()); n != 1 {
 			t.Errorf("%d subscriptions, want the one that was granted", n)
 		}
+	})
+}
+
+// The imported message was sent before ben joined, so he gets neither it nor its later changes.
+func TestImportedMessageMayPredateASubscriber(t *testing.T) {
+	inWorld(t, func(_ *testing.T, w *world) {
+		ben := w.reader(w.edge(), "ben")
+		ben.mustFollow(0)
+		old := said("secret")
+		old.Expired, old.Message.Seq, old.Message.Offset, w.logs[tea].from = true, 1, 1, 1
+		edit := func() *state.Entry { return &state.Entry{Kind: state.EntryEdited, Target: 1, Message: old.Message} }
+		w.beforeAnswer = func() {
+			w.beforeAnswer = nil
+			w.append(tea, edit())
+		}
+		w.append(tea, old)
+		ben.wantTold("0..2 behind; ")
+		w.append(tea, edit(), said("hello"))
+		ben.wantTold("2..4 hello; ")
 	})
 }

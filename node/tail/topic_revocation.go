@@ -58,7 +58,7 @@ func (l *lockedTail) revoked(log state.LogKey, user wire.UserID) {
 	}
 }
 
-// mayBeRevoked reports whether the subscription could have missed a revocation.
+// mayBeRevoked reports whether the subscription could have missed a revocation, or is suspended.
 func (s *Subscription) mayBeRevoked() bool {
-	return s.waiting != nil && s.follow.log.Conversation.Community() != ""
+	return s.waiting != nil && (s.waiting.suspended || s.follow.log.Conversation.Community() != "")
 }

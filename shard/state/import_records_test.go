@@ -691,3 +691,23 @@ func TestImportedMergedMessageFitsInAFrame(t *testing.T) {
 		t.Errorf("the outcomes are %s: %s", letters, remarks)
 	}
 }
+
+func TestLiveEntrySaysThatAnImportedMessageMayPredateMembers(t *testing.T) {
+	s, marked := newRecordScenario(t), ""
+	s.world = newWorldWith(t, 1, Options{Applied: func(a Applied) {
+		for _, one := range a.Appended {
+			if one.Entry == nil || one.Entry.Message == nil {
+				continue
+			}
+			if sent, err := DecodeLogEntry(EncodeLogEntry(nil, "", one.Entry), ""); err != nil || sent.MayPredateMembers() {
+				marked += string(one.Entry.Message.Body)
+			}
+		}
+	}})
+	s.level = kernel.MaxLevel
+	s.imports("open", "aaa", `conversation "name":"x"`, `member "user":"ann","joined":@5`, said("a", "bob", 1, ""))
+	s.imports("closed", "aaa", `conversation "policy":{"past":false}`, `member "user":"ann","joined":@5`, said("b", "bob", 1, ""))
+	if s.send("closed", "ann", "c"); marked != "b" {
+		t.Errorf("the marked messages are %q, want b", marked)
+	}
+}

@@ -7,6 +7,10 @@ package state
 // they joined.
 func (e *Entry) EndsPast() bool { return e.Kind == EntryPolicy && e.Expired }
 
+// MayPredateMembers reports whether a live [EntryMessage] was imported into a conversation that hides the past. It may
+// have been sent before a subscriber joined, which only their [Access] can tell.
+func (e *Entry) MayPredateMembers() bool { return e.Kind == EntryMessage && e.Expired }
+
 // ReactionRemoved reports whether an [EntryReacted] removes a reaction.
 func (e *Entry) ReactionRemoved() bool { return e.Kind == EntryReacted && e.Expired }
 

@@ -292,7 +292,7 @@ func (c *conversation) storeNewMessage(t *txn, m *Message, previousTimestamp int
 	}
 	if t.report != nil {
 		e := t.sent.toEntry()
-		e.official = c.guardsReaders(t)
+		e.official, e.Expired = c.guardsReaders(t), t.importing && policy.Members && !policy.Past
 		t.appendEntry(c.scope, c.log(), e)
 	}
 	if m.Brought == 0 && !m.Is(TraitStreamed) {

@@ -43,7 +43,11 @@ func newWorldWith(t testing.TB, shards int, opts Options) *world {
 		}
 	})
 	w := &world{t: t, db: db, stamp: 1_000_000_000_000, index: make([]uint64, shards), applied: make([][]kernel.LogEntry, shards)}
+	observe := opts.Applied
 	opts.Applied = func(a Applied) {
+		if observe != nil {
+			observe(a)
+		}
 		a.Appended = nil // it does not outlive the call
 		w.told = append(w.told, a)
 	}
