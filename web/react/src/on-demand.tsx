@@ -12,10 +12,15 @@ type Screens = Omit<typeof screens, "scalePhoto" | "EmojiPicker">;
 export const loadScreens = (): Promise<typeof screens> =>
   import("./screens.js");
 
-/** Returns a component of screens.ts, which is loaded on demand. */
-export function screen<Name extends keyof Screens>(name: Name): Screens[Name] {
+/**
+ * Returns a component of screens.ts, which is loaded on demand. Its type names only the props, so that the package's
+ * declarations do not import the screen's own, which may need a library that CommonJS cannot load.
+ */
+export function screen<Name extends keyof Screens>(
+  name: Name,
+): (...props: Parameters<Screens[Name]>) => ReactNode {
   const load = async () => (await loadScreens())[name] as ComponentType<object>;
-  return onDemand(load) as Screens[Name];
+  return onDemand(load) as (...props: unknown[]) => ReactNode;
 }
 
 /** The first chats and messages load before this. */
