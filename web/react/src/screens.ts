@@ -26,6 +26,7 @@ export { TopicBar, TopicList } from "./find/topics.js";
 export { RefusedDialog } from "./find/unsent-list.js";
 export { Gallery } from "./media/gallery.js";
 export { scalePhoto } from "./media/scale.js";
+export { MergedDialog } from "./message/merged-dialog.js";
 export { AccountSettings } from "./people/account-settings.js";
 export { Contacts } from "./people/contacts.js";
 export { GroupSettings } from "./people/group-settings.js";
