@@ -47,6 +47,7 @@ import { MessageView } from "./message/view.js";
 import { NewChat } from "./new-chat.js";
 import { usePrefetch } from "./on-demand.js";
 import { Profiles } from "./people/profiles.js";
+import { detectResets } from "./resets.js";
 
 /** The props of `ChatRoot`. Define objects and functions outside of render: a new one renders all rows again. */
 export interface ChatRootProps extends CallSettings, KitOptions {
@@ -195,6 +196,7 @@ function RootElement({
   return (
     <ConfigContext.Provider value={config}>
       <div
+        ref={detectResets}
         className={`qr-root ${className}`}
         data-theme={theme}
         dir={dir}

@@ -152,6 +152,39 @@ describe.runIf(hasChromium)("the kit's styles", () => {
     },
   );
 
+  test.for([
+    `button, [type="button"], [type="submit"] { background-color: transparent; background-image: none }`,
+    "div, span, p, ul, li { margin: 0; padding: 0; border: 0; background: transparent }",
+    "button { all: unset }",
+    "body *:where(:not(main, img, svg, svg *)) { all: unset; display: revert }",
+  ])("it withstands the reset %s", async (reset) => {
+    const [ann, bob] = await stage.group();
+    await converse(ann, bob);
+    const kit = async () => {
+      await stage.show(bob, { pageSize: 10 }); // the next call mounts a new root
+      const page = await stage.show(ann, { custom: {} });
+      await page.locator(".qr-markdown pre").waitFor();
+      await shows(page, ".qr-preview").toEqual(["You: Poll: Which?"]);
+      await page.mouse.move(0, 0);
+      return looks(
+        ".qr-composer *, .qr-header, .qr-chat-entry > .qr-row, .qr-item :not(.qr-meta, .qr-meta *)",
+        [...visible, "display", "position", "d", "fill", "stroke"],
+      );
+    };
+    const alone = await kit();
+    await shows(stage.page, "[data-reset], [data-button-reset]").toEqual([]);
+    await addSheet(
+      `${reset} .qr-bubble { outline-color: red } .bg-red { background-color: red }`,
+      "before",
+    );
+    const beside = new Set(await kit());
+    expect(alone.filter((one) => !beside.has(one))).toEqual([]);
+    await button("Send").evaluate((one) => one.classList.add("bg-red"));
+    const red = expect.stringContaining("rgb(255, 0, 0)") as unknown;
+    expect(await looks(".bg-red", ["background-color"])).toEqual([red]);
+    expect(await looks(".qr-bubble", ["outline-color"])).toContainEqual(red);
+  });
+
   const button = (name: string) =>
     stage.page.getByRole("button", { name, exact: true });
 
