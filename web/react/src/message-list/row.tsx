@@ -12,10 +12,9 @@ import { usePreview } from "../headless/preview.js";
 import { unsentMessage } from "../headless/unsent.js";
 import { useUser, type Notice } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
-import { MessageBoundary } from "../message/boundary.js";
-import { UnsentRow } from "../message/unsent.js";
 import type { MessageViewProps } from "../props.js";
 import { Divider } from "./divider.js";
+import { RowView, UnsentRowView } from "./row-view.js";
 import { isUnsent, keyOf, millisOf, type Row } from "./rows.js";
 import type { VisibilityTracker } from "./visibility.js";
 
@@ -87,20 +86,6 @@ const ListRow = memo(function ListRow({
   ]
     .filter(Boolean)
     .join(" · ");
-  const content = (
-    <MessageBoundary
-      version={row}
-      fallback={<p className="qr-system">{strings.unsupported}</p>}
-    >
-      <MessageView
-        {...view}
-        {...(isUnsent(row)
-          ? { message: unsentMessage(row, user), unsent: row }
-          : { message: row })}
-        continued={continued}
-      />
-    </MessageBoundary>
-  );
   return (
     <>
       {before && !previous && <Notices notices={before} />}
@@ -123,9 +108,19 @@ const ListRow = memo(function ListRow({
           />
         )}
         {isUnsent(row) ? (
-          <UnsentRow unsent={row}>{content}</UnsentRow>
+          <UnsentRowView
+            {...view}
+            message={unsentMessage(row, user)}
+            unsent={row}
+            continued={continued}
+          />
         ) : (
-          content
+          <RowView
+            {...view}
+            message={row}
+            continued={continued}
+            View={MessageView}
+          />
         )}
       </article>
       {after && <Notices notices={after} previousMillis={millisOf(row)} />}

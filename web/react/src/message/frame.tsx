@@ -1,4 +1,10 @@
-import { useState, type ReactNode } from "react";
+import {
+  createContext,
+  useContext,
+  useState,
+  type ReactNode,
+  type Ref,
+} from "react";
 import { useStrings } from "../config.js";
 import { frameContext } from "../frame-context.js";
 import { useSender } from "../headless/sender.js";
@@ -17,6 +23,12 @@ export interface MessageFrameState extends MessageViewProps {
   /** The menu that a right click has opened. */
   menu?: ContextMenu;
 }
+
+/** How the row of an unsent message learns which parts its view has. */
+export const UnsentContext = createContext<
+  | { frame: Ref<HTMLDivElement>; setHasActions: (has: boolean) => void }
+  | undefined
+>(undefined);
 
 const [Provider, useFrame] = frameContext<MessageFrameState>("MessageFrame");
 
@@ -37,8 +49,10 @@ export function MessageFrame({
   const own = message.from === useUser();
   const sender = useSender(message);
   const active = hovered || !!focused || !!menu;
+  const row = useContext(UnsentContext);
   return (
     <div
+      ref={unsent && row?.frame}
       className={`qr-message-frame ${className}`}
       data-own={own || undefined}
       data-unsent={!!unsent || undefined}

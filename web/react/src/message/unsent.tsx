@@ -1,6 +1,5 @@
 import type { Unsent, UnsentFile } from "@quorate/client";
 import {
-  createContext,
   useCallback,
   useContext,
   useLayoutEffect,
@@ -20,43 +19,22 @@ import { useRequest } from "../hooks/resource.js";
 import { useObjectUrl } from "../media/object-url.js";
 import { isPicture, boxOf } from "../media/shape.js";
 import { FileCard } from "./attachment.js";
-import { useMessageFrame } from "./frame.js";
+import { UnsentContext, useMessageFrame } from "./frame.js";
 import { LocalAudio } from "./player.js";
-
-/** Tells the row that its view shows the actions on the unsent message, or no longer does. */
-const ActionsShown = createContext<((shown: boolean) => void) | undefined>(
-  undefined,
-);
-
-/** Surrounds the view of an unsent message. If that lacks `MessageUnsentActions`, they follow it, so that no refusal goes unseen. */
-export function UnsentRow({
-  unsent,
-  children,
-}: {
-  unsent: Unsent;
-  children: ReactNode;
-}): ReactNode {
-  const [shown, setShown] = useState(false);
-  return (
-    <>
-      <ActionsShown.Provider value={setShown}>{children}</ActionsShown.Provider>
-      {!shown && <Actions unsent={unsent} />}
-    </>
-  );
-}
 
 /** For an unsent message: why it was refused, its upload's progress, and the buttons to retry, edit and discard it. */
 export function MessageUnsentActions(): ReactNode {
   const { unsent } = useMessageFrame();
-  const setShown = useContext(ActionsShown);
+  const setShown = useContext(UnsentContext)?.setHasActions;
   useLayoutEffect(() => {
     setShown?.(true);
     return () => setShown?.(false);
   }, [setShown]);
-  return unsent && <Actions unsent={unsent} />;
+  return unsent && <UnsentActions unsent={unsent} />;
 }
 
-function Actions({ unsent }: { unsent: Unsent }): ReactNode {
+/** `MessageUnsentActions` outside of a frame. */
+export function UnsentActions({ unsent }: { unsent: Unsent }): ReactNode {
   const strings = useStrings();
   const { clientId, files = [], failure } = unsent;
   const { retry, discard } = useUnsentActions(unsent);
