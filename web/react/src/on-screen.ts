@@ -4,6 +4,19 @@ import { hasLayout } from "./layout.js";
 
 const checkMillis = 200;
 
+/** Text cannot be read through a cover with at least this opacity. */
+const minCoverOpacity = 0.9;
+
+function isOpaque(element: Element): boolean {
+  const { backgroundColor, backgroundImage, opacity } =
+    getComputedStyle(element);
+  const alpha =
+    backgroundImage !== "none" || element.matches("img, video, iframe")
+      ? 1
+      : (/(?:^rgba.*,|\/) (.+)\)/.exec(backgroundColor)?.[1] ?? 1);
+  return +alpha * +opacity >= minCoverOpacity;
+}
+
 /** Reports whether something opaque of the page around the kit lies over the middle of a box. */
 function isCovered(element: Element, box: DOMRectReadOnly): boolean {
   const root = element.closest(".qr-root") ?? element;
@@ -17,8 +30,7 @@ function isCovered(element: Element, box: DOMRectReadOnly): boolean {
       one.contains(root)
     )
       return false;
-    const { backgroundColor, opacity } = getComputedStyle(one);
-    if (opacity === "1" && !/rgba|\//.test(backgroundColor)) return true;
+    if (isOpaque(one)) return true;
   }
   return false;
 }

@@ -26,13 +26,14 @@ import {
   MessageTime,
   MessageToolbar,
   MessageUnsentActions,
+  MessageView,
   defineMessageType,
   type AppActions,
   type Brand,
   type Components,
   type FeatureSwitches,
 } from "@quorate/react";
-import type { ReactNode } from "react";
+import { use, type ReactNode } from "react";
 
 /** How the page adapts `Chat`. */
 export interface Custom {
@@ -46,6 +47,10 @@ export interface Custom {
 
 let orderHtml: string | undefined;
 
+/** The orders on which a part of the app fails. */
+const faulty = { summary: -1, view: -2, loading: -3, actions: -4 };
+const never = new Promise(() => {});
+
 const order = defineMessageType({
   type: "order",
   parse(value) {
@@ -53,13 +58,19 @@ const order = defineMessageType({
     if (typeof id !== "number") throw new Error("no id");
     return { id };
   },
-  summary: ({ id }) => `Order ${id} of tea`,
-  View: ({ data }) =>
-    orderHtml ? (
+  summary({ id }) {
+    if (id === faulty.summary) throw new Error("no summary");
+    return `Order ${id} of tea`;
+  },
+  View({ data }) {
+    if (data.id === faulty.view) throw new Error("no view");
+    if (data.id === faulty.loading) use(never);
+    return orderHtml ? (
       <div className="order" dangerouslySetInnerHTML={{ __html: orderHtml }} />
     ) : (
       <p className="order">No. {data.id}</p>
-    ),
+    );
+  },
 });
 const messageTypes = [order];
 
@@ -73,6 +84,7 @@ const actions: AppActions = {
   ],
   message: ({ message, send }) => {
     const data = order.dataOf(message);
+    if (data?.id === faulty.actions) throw new Error("No actions");
     return [
       data && {
         label: "Order again",
@@ -146,6 +158,30 @@ const components = {
       </div>
     ),
   },
+  releasedWrapper: {
+    MessageView: ({ conversation, message }) => (
+      <div className="old">
+        <MessageView conversation={conversation} message={message} />
+      </div>
+    ),
+  },
+  releasedStrict: {
+    MessageView({ conversation, message }) {
+      if (!message.id) throw new Error("no id");
+      return (
+        <div className="old">
+          <MessageContent conversation={conversation} message={message} />
+        </div>
+      );
+    },
+  },
+  withoutActions: {
+    MessageView: (props) => (
+      <MessageFrame {...props} className="flat">
+        <MessageBody />
+      </MessageFrame>
+    ),
+  },
 } satisfies Record<string, Partial<Components>>;
 
 export function CustomChat({
@@ -155,6 +191,7 @@ export function CustomChat({
   ({ orderHtml } = custom);
   return (
     <Chat
+      alerts
       conversation={conversation}
       brand={custom.brand}
       features={custom.features}

@@ -1,7 +1,15 @@
 // What an app changes: message types, parts, actions and features. SCREENSHOTS=DIR keeps pictures.
-import { text, type Draft } from "@quorate/client";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { Preset, text, type Draft } from "@quorate/client";
+import {
+  afterEach,
+  beforeAll,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+} from "vitest";
 import { hasChromium } from "../lib/browser.js";
+import { fakeAlerts, setFocused } from "./alerts.js";
 import { photograph, shows, stored, violations } from "./page.js";
 import { Stage } from "./stage.js";
 
@@ -18,6 +26,14 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     stage.page.getByRole("button", { name, exact: true });
   const offline = (is: boolean) =>
     stage.page.evaluate((is) => window.setOffline(is), is);
+  beforeAll(() =>
+    stage.page.evaluate(() =>
+      document.body.append(
+        Object.assign(document.createElement("div"), { id: "cover" }),
+      ),
+    ),
+  );
+  afterEach(() => offline(false));
   const menu = () => shows(stage.page, "dialog .qr-menu-item > :last-child");
   const labels = (selector: string) =>
     expect.poll(() =>
@@ -88,6 +104,87 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     await shows(page, ".order").toEqual([]);
   });
 
+  test("a summary, a view or an action that fails or loads costs no message", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await stage.show(ann, { custom: { withActions: true } });
+    for (const id of [-1, -2, -3, -4])
+      await bob.send(custom(`{"id":${id}}`, "Plain"));
+    await shows(page, `${stored}, .order`).toEqual([
+      "Plain",
+      "Order -2 of tea",
+      "Order -3 of tea",
+      "No. -4",
+    ]);
+    await page.locator(".order").click({ button: "right" });
+    await menu().toContain("Forward");
+    await shows(page, ".qr-toast").toEqual(["No actions"]);
+    await page.keyboard.press("Escape");
+    await shows(page, ".order").toEqual(["No. -4"]);
+  });
+
+  test("the clipboard and a notification get a message type's summary, and not its hidden text", async () => {
+    const [ann, bob] = await stage.group();
+    const page = await stage.show(ann, { custom: {} });
+    const order = custom('{"id":7}', "Hidden");
+    await bob.send(order);
+    await page
+      .context()
+      .grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.locator(".order").click({ button: "right" });
+    await page.getByRole("dialog").getByText(/^Copy/).click();
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toBe("Order 7 of tea");
+
+    const alerts = await fakeAlerts(page);
+    await page.getByRole("tab", { name: "Settings" }).click();
+    await page.getByLabel("Show desktop notifications").click();
+    onTestFinished(() => setFocused(page, true));
+    await setFocused(page, false);
+    // Nothing shows when the message stream has begun.
+    await expect
+      .poll(
+        async () => {
+          await bob.send(order);
+          return alerts.evaluate(({ shown }) => shown[0]);
+        },
+        { interval: 1000 },
+      )
+      .toBe("Tea/Bob: Order 7 of tea");
+  });
+
+  test.for([true, false])(
+    "search and profiles lead to new chats and groups: %s",
+    async (on) => {
+      const [ann, bob] = await stage.group();
+      const { id } = await bob.client.call("createConversation", {
+        name: "Coffee",
+        preset: Preset.PUBLIC,
+      });
+      const { user } = bob.client;
+      await bob.send(`Ask ${user} about ${id}`);
+      const features = { directory: on, newChat: on };
+      let page = await stage.show(ann, { custom: { features } });
+      await page.locator("button.qr-sender").click();
+      await button("Block").waitFor();
+      await shows(page, ".qr-profile-actions .qr-primary").toHaveLength(+on);
+      await page.keyboard.press("Escape");
+      page = await stage.show(ann, {
+        custom: { features: { ...features, profiles: false } },
+      });
+      for (const [query, section] of [
+        [id, "Discover"],
+        [user, "People"],
+      ]) {
+        await page.getByRole("searchbox").fill(query!);
+        await shows(page, ".qr-snippet mark").not.toEqual([]);
+        await shows(page, ".qr-section-title").toEqual(
+          on ? [section, "Messages"] : ["Messages"],
+        );
+      }
+    },
+  );
+
   test("a flat row of parts keeps quotes, reactions, threads, ticks and actions, also while unsent", async () => {
     const [ann, bob] = await stage.group();
     const { id } = await bob.send("Tea?");
@@ -126,15 +223,34 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     await shows(page, ".qr-toast").toEqual(["No ticket"]);
   });
 
-  test("a view that was written for 0.5.0 loses no action on an unsent message", async () => {
+  test.for(["released", "releasedWrapper", "releasedStrict"] as const)(
+    "the view %s, which was written for 0.5.0, shows only sent messages",
+    async (components) => {
+      const [ann] = await stage.group();
+      const page = await stage.show(ann, { custom: { components } });
+      await offline(true);
+      await page.getByRole("textbox", { name: "Message" }).fill("Later");
+      await button("Send").click();
+      await shows(page, ".qr-unsent .qr-text").toEqual(["Later"]);
+      await shows(page, ".qr-item .qr-chip").toEqual(["Edit", "Discard"]);
+      await shows(page, ".old").toEqual([]);
+      await offline(false);
+      await shows(page, ".old .qr-text").toEqual(["Later"]);
+      await shows(page, ".qr-unsent").toEqual([]);
+    },
+  );
+
+  test("a frame without the actions on an unsent message gets them below it", async () => {
     const [ann] = await stage.group();
-    const page = await stage.show(ann, { custom: { components: "released" } });
+    const page = await stage.show(ann, {
+      custom: { components: "withoutActions" },
+    });
     await offline(true);
     await page.getByRole("textbox", { name: "Message" }).fill("Later");
     await button("Send").click();
-    await shows(page, ".old").toEqual(["Later"]);
+    await shows(page, ".flat").toEqual(["Later"]);
     await button("Discard").click();
-    await shows(page, ".old").toEqual([]);
+    await shows(page, ".flat").toEqual([]);
     await offline(false);
   });
 
@@ -233,15 +349,12 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     ".qr-conversation { max-height: 0; overflow: hidden }",
     "main { position: fixed; width: 100%; translate: 100vw }",
     "#cover { position: fixed; z-index: 9; inset: 0; background: white }",
+    "#cover { position: fixed; z-index: 9; inset: 0; background: #fffffff5 }",
+    "#cover { position: fixed; z-index: 9; inset: 0; background: linear-gradient(red, blue) }",
   ])("nothing is read under %s", async (content) => {
     const [ann, bob] = await stage.group();
     const page = await stage.show(ann, { custom: {} });
     await page.getByText("No messages yet").last().waitFor();
-    await page.evaluate(() =>
-      document.body.append(
-        Object.assign(document.createElement("div"), { id: "cover" }),
-      ),
-    );
     const style = await page.addStyleTag({ content });
     const reveal = () => style.evaluate((one: Element) => one.remove());
     onTestFinished(reveal);
@@ -254,4 +367,20 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     await reveal();
     await expect.poll(unread).toBe(0n);
   });
+
+  test.for(["transparent", "#0008", "oklch(0 0 0 / 0.5)"])(
+    "a message is read through a cover that is %s",
+    async (background) => {
+      const [ann, bob] = await stage.group();
+      const page = await stage.show(ann, { custom: {} });
+      const style = await page.addStyleTag({
+        content: `#cover { position: fixed; z-index: 9; inset: 0; background: ${background} }`,
+      });
+      onTestFinished(() => style.evaluate((one: Element) => one.remove()));
+      const { seq } = await bob.send("Psst");
+      await expect
+        .poll(async () => (await ann.client.call("listChats", {})).chats[0])
+        .toMatchObject({ readSeq: seq });
+    },
+  );
 });

@@ -10,6 +10,7 @@ import {
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { hasChromium } from "../lib/browser.js";
+import { fakeAlerts, setFocused } from "./alerts.js";
 import { drawPicture, messagesOf, pick } from "./media-page.js";
 import {
   photograph,
@@ -36,12 +37,7 @@ describe.runIf(hasChromium)("habits", () => {
     stage.page.locator(`[data-seq="${seq}"] .qr-text`);
   const offline = (cut: boolean) =>
     stage.page.evaluate((cut) => window.setOffline(cut), cut);
-  /** Playwright keeps every page focused. */
-  const focusWindow = (focused: boolean) =>
-    stage.page.evaluate((focused) => {
-      document.hasFocus = () => focused;
-      dispatchEvent(new Event(focused ? "focus" : "blur"));
-    }, focused);
+  const focusWindow = (focused: boolean) => setFocused(stage.page, focused);
   afterEach(() => Promise.all([offline(false), focusWindow(true)]));
   const records = ({ client: { user } }: Conversation) =>
     expect.poll(() =>
@@ -421,23 +417,7 @@ describe.runIf(hasChromium)("habits", () => {
   test("a window without the focus reads nothing, counts as background, and alerts if the user wants", async () => {
     const [ann, bob] = await stage.group();
     const page = await stage.show(ann, { options: await onDevice(ann) });
-    // The headless shell has no notifications.
-    const alerts = await page.evaluateHandle(() => {
-      const alerts = { shown: [] as string[], notes: 0, click() {} };
-      class Fake {
-        static permission = "granted";
-        static requestPermission = () => Promise.resolve("granted");
-        onclick = () => {};
-        close() {}
-        constructor(title: string, { body }: NotificationOptions) {
-          alerts.shown.push(`${title}/${body}`);
-          alerts.click = () => this.onclick();
-        }
-      }
-      Object.assign(window, { Notification: Fake });
-      OscillatorNode.prototype.start = () => void alerts.notes++;
-      return alerts;
-    });
+    const alerts = await fakeAlerts(page);
     const shown = () => alerts.evaluate(({ shown }) => shown);
     await tab("Settings");
     await page.getByLabel("Play a sound").click();

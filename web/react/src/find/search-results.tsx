@@ -3,6 +3,7 @@ import { useEffect, useRef, useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { useDirectory } from "../hooks/discover/directory.js";
 import { inviteCodeOf } from "../hooks/discover/invites.js";
+import { useFeatures } from "../hooks/features.js";
 import { useChatSearch } from "../hooks/find/chat-search.js";
 import { unlessUnsupported } from "../hooks/newer-features.js";
 import { useSession } from "../hooks/provider.js";
@@ -46,7 +47,10 @@ function Everywhere({
   const { openProfile } = useNavigation();
   const names = useChatSearch(onSelectChat ? query : "");
   const messages = useSearch(query);
-  const groups = useDirectory((onSelectChat && query) || undefined);
+  const { directory, newChat } = useFeatures();
+  const groups = useDirectory(
+    (directory && onSelectChat && query) || undefined,
+  );
   const code = onSelectChat && inviteCodeOf(query);
   /** A group, or the code of an invite link. */
   const [joining, setJoining] = useState<Info | string>();
@@ -132,7 +136,10 @@ function Everywhere({
   const entries = [
     ...(code ? [found("invite", () => setJoining(code), inviteLabel)] : []),
     ...section(strings.chats, names.chats.map(chatEntry)),
-    ...section(strings.foundPeople, names.people.map(personEntry)),
+    // Without profiles, a click on a person starts a chat.
+    ...(openProfile || newChat
+      ? section(strings.foundPeople, names.people.map(personEntry))
+      : []),
     ...section(strings.directory, groupEntries),
     ...(onSelectChat && messages.items.length > 0
       ? [heading(strings.messages)]

@@ -1,6 +1,7 @@
 import type { Client, Draft, Message } from "@quorate/client";
-import type { ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { useSession } from "../hooks/provider.js";
+import { useStable } from "../hooks/resource.js";
 import { useSend } from "../hooks/send.js";
 import { useKit } from "./settings.js";
 
@@ -24,7 +25,7 @@ export interface ActionContext {
   send: (content: Draft) => void;
 }
 
-/** The app's entries for each menu. Falsy entries are left out. */
+/** The app's entries for each menu. Falsy entries are left out. If a function throws, the kit shows the error and its own entries. */
 export interface AppActions {
   /** The menu of a sent message. */
   message?: (context: ActionContext & { message: Message }) => Entries;
@@ -46,10 +47,21 @@ export function useAppActions(
   const { client, user, report } = useSession();
   const send = useSend(conversation, thread);
   const context = { conversation, thread, user, client, send };
-  const entries =
-    typeof menu === "string"
-      ? actions?.[menu]?.(context)
-      : actions?.message?.({ ...context, message: menu });
+  let entries: Entries | undefined;
+  let failure: unknown;
+  try {
+    entries =
+      typeof menu === "string"
+        ? actions?.[menu]?.(context)
+        : actions?.message?.({ ...context, message: menu });
+  } catch (error) {
+    failure = error; // another user's data may be the cause, and must not cost the message or the composer
+  }
+  const failed = !!failure;
+  const reportFailure = useStable(() => report(failure));
+  useEffect(() => {
+    if (failed) reportFailure();
+  }, [failed, reportFailure]);
   return (entries ?? []).flatMap((entry) =>
     entry
       ? {

@@ -27,3 +27,16 @@ export function contentOf(
     ? parts.filter(({ element }) => element.what.case !== "text")
     : parts;
 }
+
+/** Returns the summaries of a message's elements of the app's types, or "" if it has none. */
+export function summaryOf(
+  message: Pick<Message, "elements">,
+  {
+    messageTypes = [],
+    locale,
+  }: { messageTypes?: readonly MessageType[]; locale?: string },
+): string {
+  return contentOf(message, messageTypes, locale)
+    .flatMap(({ typed }) => typed?.summary ?? [])
+    .join("\n");
+}

@@ -4,7 +4,7 @@ import { useMentionSpans } from "../hooks/compose/mentions.js";
 import { useUser } from "../hooks/provider.js";
 import { isMarkdown, sourceOf } from "../hooks/text.js";
 import type { AllStrings } from "../locales/en.js";
-import { contentOf } from "./content.js";
+import { summaryOf } from "./content.js";
 import { useKit, type Kit } from "./settings.js";
 
 /** Reports whether a call has ended before a user who was invited answered it. */
@@ -47,21 +47,13 @@ export interface PreviewOptions
 /** Describes any message in plain text, for lists and screen readers. */
 export function previewOf(
   message: Message,
-  {
-    strings,
-    messageTypes = [],
-    locale,
-    user = "",
-    maxLength = 300,
-  }: PreviewOptions,
+  { strings, messageTypes, locale, user = "", maxLength = 300 }: PreviewOptions,
 ): string {
   if (message.recalled) return strings.recalled;
   if (message.call) return callSummary(message.call, strings, user);
   if (message.poll) return `${strings.poll}: ${message.poll.question}`;
-  const summaries = contentOf(message, messageTypes, locale).flatMap(
-    ({ typed }) => typed?.summary ?? [],
-  );
-  if (summaries.length > 0) return summaries.join("\n").slice(0, maxLength);
+  const summary = summaryOf(message, { messageTypes, locale });
+  if (summary) return summary.slice(0, maxLength);
   const text = sourceOf(message)?.slice(0, maxLength);
   if (text)
     return isMarkdown(message) ? text.replace(/^#+ |\*\*|`/gm, "") : text;

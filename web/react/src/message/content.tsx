@@ -1,5 +1,5 @@
 import type { Message } from "@quorate/client";
-import type { ReactNode } from "react";
+import { Suspense, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { contentOf } from "../headless/content.js";
 import type { TypedContent } from "../headless/message-types.js";
@@ -67,7 +67,7 @@ export function MessageContent({
   );
 }
 
-/** An element of one of the app's message types. If its view throws, the summary stands in. */
+/** An element of one of the app's message types. While its view loads, or if it throws, the summary stands in. */
 function Typed({
   typed: { type, data, summary },
   ...props
@@ -76,7 +76,9 @@ function Typed({
   if (!type.View) return plain;
   return (
     <MessageBoundary version={data} fallback={plain}>
-      <type.View {...props} data={data} />
+      <Suspense fallback={plain}>
+        <type.View {...props} data={data} />
+      </Suspense>
     </MessageBoundary>
   );
 }

@@ -3,6 +3,7 @@ import { ActionItems } from "../action-items.js";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog, Menu, MenuItem } from "../dialog.js";
 import { useAppActions } from "../headless/app-actions.js";
+import { summaryOf } from "../headless/content.js";
 import { useMessageMenu, type MessageMenuItem } from "../headless/menu.js";
 import { useAllowedActions } from "../hooks/actions/allowed.js";
 import { sourceOf, useMessageActions } from "../hooks/index.js";
@@ -53,7 +54,8 @@ function Toolbar({
 }: MessageFrameState & { children?: ReactNode }): ReactNode {
   const { conversation, message, focused, direct, onOpenThread, onSelect } =
     props;
-  const { strings, reactions } = useConfig();
+  const kit = useConfig();
+  const { strings, reactions } = kit;
   const { report } = useSession();
   const actions = useMessageActions(conversation, message);
   const may = useAllowedActions(conversation, message);
@@ -67,10 +69,13 @@ function Toolbar({
     DialogName | (() => void) | undefined
   > = {
     thread: onOpenThread && (() => onOpenThread(message.id)),
+    // The text of a typed message is hidden, so its sender could have put anything there.
     copy:
       navigator.clipboard &&
       (() =>
-        void navigator.clipboard.writeText(sourceOf(message)!).catch(report)),
+        void navigator.clipboard
+          .writeText(summaryOf(message, kit) || sourceOf(message)!)
+          .catch(report)),
     select: onSelect && (() => onSelect(message)),
     pin: actions.togglePin,
     unpin: actions.togglePin,

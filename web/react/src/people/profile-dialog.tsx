@@ -109,7 +109,7 @@ function Actions({
         </p>
       )}
       <div className="qr-profile-actions">
-        {openChat && !blocked && (
+        {openChat && features.newChat && !blocked && (
           <Button className="qr-primary" onClick={() => run(message)}>
             {strings.sendMessageTo}
           </Button>
