@@ -5,7 +5,6 @@ import (
 	"strings"
 )
 
-//nolint:gochecknoglobals // constants
 var (
 	// A query parameter with a Slack token, Sendbird's "auth", or one that is named like an account's token. In JSON, an
 	// ampersand may be escaped.
