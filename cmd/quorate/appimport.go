@@ -22,6 +22,7 @@ import (
 	"github.com/quorate/quorate/internal/importer"
 	"github.com/quorate/quorate/internal/importer/leancloud/source"
 	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/importer/native"
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/internal/plural"
 	"github.com/quorate/quorate/node/auth"
@@ -98,7 +99,7 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 		}
 	}
 	if c.Left != "" {
-		f, err := os.OpenFile(c.Left, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
+		f, err := createRejects(c.Left)
 		if err != nil {
 			return misused("%v", err)
 		}
@@ -257,6 +258,22 @@ func (c *appImportCmd) reading() (o source.Options, err error) {
 		}
 	}
 	return o, nil
+}
+
+// createRejects opens the file of --rejects. It overwrites only an earlier list, because a slip such as
+// "--rejects *.jsonl" would otherwise destroy a source.
+func createRejects(name string) (*os.File, error) {
+	if info, err := os.Lstat(name); err == nil && info.Mode().IsRegular() && info.Size() > 0 {
+		old, err := os.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		defer func() { _ = old.Close() }() // only read
+		if head, _ := bufio.NewReader(old).Peek(len(native.RejectsStart)); string(head) != native.RejectsStart {
+			return nil, fmt.Errorf("--rejects would overwrite %s, which is not a list of rejected lines: name a new file", name)
+		}
+	}
+	return os.OpenFile(name, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 }
 
 // leftLines writes the file of --rejects.

@@ -174,6 +174,11 @@ func TestImportRefusesFlagsAndArchives(t *testing.T) {
 	} {
 		expectImport(t, args, exitMisused, want)
 	}
+	expectImport(t, "--rejects h.jsonl h.zip", exitMisused, "--rejects would overwrite h.jsonl")
+	saveLines(t, "bad.jsonl", `{'type':'user'}`)
+	for range 2 {
+		expectImport(t, "h.jsonl bad.jsonl --translate none --rejects rejects.jsonl", exitFailed, "1 error")
+	}
 	expectImport(t, "h.jsonl Post.jsonl", exitFailed, "import them one after the other")
 	expectImport(t, "h.zip --max-unpacked-size 1kB", exitFailed, "more than 1000 bytes", "with --max-unpacked-size")
 	expectImport(t, "cut.zip", exitFailed, "damaged or incomplete")

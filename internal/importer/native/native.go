@@ -26,6 +26,8 @@ const (
 	Name = "quorate"
 	// FilesFolder is the name of the folders that hold only attachments.
 	FilesFolder = "files"
+	// RejectsStart is how a list of rejected lines begins.
+	RejectsStart = `{"file":`
 
 	// Recognition looks at the first sniffSize bytes of the first sniffFiles files.
 	sniffSize  = 64 << 10
@@ -130,7 +132,7 @@ type file struct {
 
 func (f *file) read(ctx context.Context, r *bufio.Reader) error {
 	// An import may have written these files into the folder that it reads.
-	for start, what := range map[string]string{`{"mapped":`: "an id map", `{"file":`: "a list of rejected lines"} {
+	for start, what := range map[string]string{`{"mapped":`: "an id map", RejectsStart: "a list of rejected lines"} {
 		if head, _ := r.Peek(len(start)); string(head) == start {
 			f.sink.Ignored(f.at.File, "it is "+what)
 			return nil
