@@ -271,6 +271,23 @@ func TestHistoryIDs(t *testing.T) {
 	}
 }
 
+func TestDeletionKeepsMergedDirectChat(t *testing.T) {
+	cluster, h := newRecordCluster(), HistoryOptions{IDMap: filepath.Join(t.TempDir(), "ids.jsonl")}
+	deletion := func(id wire.ConversationID) string {
+		return historyFolder(t, `{'type':'conversation','id':'`+string(id)+`','deleted':true}`)
+	}
+	cluster.must(t, Options{}, h, historyFolder(t, directLine,
+		`{'type':'conversation','id':'second','kind':'direct','users':['bob','ann']}`, `{'type':'conversation','id':'only','kind':'direct','users':['ann','eve']}`))
+	pair := state.PairOf("ann", "bob")
+	for _, id := range []wire.ConversationID{"d", "second"} {
+		if r, err := cluster.run(t.Context(), Options{}, h, deletion(id)); !errors.Is(err, ErrInvalid) || !strings.Contains(r.Invalid.First[0], string(pair)) {
+			t.Errorf("%s: %v: %+v", id, err, r)
+		}
+	}
+	cluster.must(t, Options{}, h, deletion("only"))
+	cluster.must(t, Options{}, h, deletion(pair))
+}
+
 // manyMessages returns shuffled lines of 30 conversations.
 func manyMessages(n int) (lines []string) {
 	for i := range 30 {

@@ -143,8 +143,14 @@ func (c *collector) invalid(from origin, r format.Record, cause error) {
 
 // admit checks what a record shows by itself, and learns the final id of a conversation.
 func (c *collector) admit(from origin, record format.Record) (keep bool, err error) {
-	if err := format.Check(record); err != nil || record.IsDeleted() {
-		return true, err
+	if err := format.Check(record); err != nil {
+		return false, err
+	}
+	if record.IsDeleted() {
+		if conversation, ok := record.(*format.Conversation); ok && c.ids != nil {
+			return true, c.ids.checkDeletion(conversation.ID)
+		}
+		return true, nil
 	}
 	files := format.FilesOf(record)
 	for i := range files {

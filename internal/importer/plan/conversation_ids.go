@@ -59,6 +59,15 @@ func (m *IDMap) declare(c *format.Conversation) (shared wire.ConversationID, _ e
 	return "", nil
 }
 
+// checkDeletion refuses to delete a direct chat by one source id if earlier imports have merged another one into it.
+// The other one's messages would go too.
+func (m *IDMap) checkDeletion(id wire.ConversationID) error {
+	if final := m.saved[id]; m.sources[final] > 1 {
+		return fmt.Errorf("it is one of several that were merged into the direct chat %s: delete its messages instead, or use that id to delete them all", final)
+	}
+	return nil
+}
+
 func (m *IDMap) independentID(c *format.Conversation) wire.ConversationID {
 	mapped := format.Conversation{ID: c.ID, Kind: c.Kind}
 	for _, user := range c.Users {

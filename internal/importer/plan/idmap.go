@@ -17,6 +17,7 @@ import (
 
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/spool"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/wire"
 )
@@ -66,6 +67,7 @@ type IDMap struct {
 	declared   map[wire.ConversationID]wire.ConversationID // from this import's records
 	dependents map[wire.ConversationID]dependent           // declared, but their parent may not be yet
 	pairs      map[wire.ConversationID]wire.ConversationID // by the final id of a direct chat: its first source id
+	sources    map[wire.ConversationID]int                 // by the final id of a direct chat: how many source ids the file has for it
 
 	seed   maphash.Seed
 	listed map[uint64]struct{} // hashes of the mappings of users and messages in the file or in added
@@ -80,7 +82,7 @@ func OpenIDMap(app wire.AppID, path string) (*IDMap, error) {
 	type conversations = map[wire.ConversationID]wire.ConversationID
 	m := &IDMap{
 		app: app, path: path, saved: conversations{}, declared: conversations{}, dependents: map[wire.ConversationID]dependent{},
-		pairs: conversations{}, seed: maphash.MakeSeed(), listed: map[uint64]struct{}{},
+		pairs: conversations{}, sources: map[wire.ConversationID]int{}, seed: maphash.MakeSeed(), listed: map[uint64]struct{}{},
 	}
 	m.mapper = format.IDMapper{User: m.user, Conversation: m.conversation, Message: m.message}
 	f, err := os.Open(path)
@@ -113,6 +115,11 @@ func (m *IDMap) read(r io.Reader) error {
 	}
 	if err := lines.Err(); err != nil {
 		return fmt.Errorf("read the id map %s: %w", m.path, err)
+	}
+	for _, final := range m.saved {
+		if state.IsPair(final) {
+			m.sources[final]++
+		}
 	}
 	return nil
 }
