@@ -74,13 +74,13 @@ func sniff(files fs.FS, matches func(line []byte) bool) bool {
 // list returns the files with records, and the other files outside [FilesFolder].
 func list(files fs.FS) (records, others []string, err error) {
 	err = fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
-		switch ending := path.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz")); {
+		switch {
 		case err != nil:
 			return err
 		case d.IsDir() && d.Name() == FilesFolder && name != ".":
 			return fs.SkipDir
 		case d.IsDir():
-		case ending == ".jsonl" || ending == ".ndjson":
+		case hasRecordsName(name):
 			records = append(records, name)
 		default:
 			others = append(others, name)
@@ -91,6 +91,22 @@ func list(files fs.FS) (records, others []string, err error) {
 		return others, nil, err
 	}
 	return records, others, err
+}
+
+func hasRecordsName(name string) bool {
+	ending := path.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz"))
+	return ending == ".jsonl" || ending == ".ndjson"
+}
+
+// reportMisplaced names the files that are not read only because they are in a [FilesFolder]. The sink leaves out
+// those that are attachments.
+func reportMisplaced(files fs.FS, sink reader.Sink) error {
+	return fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && hasRecordsName(name) && strings.Contains("/"+name, "/"+FilesFolder+"/") {
+			sink.Ignored(name, `it is in a folder named "files", which is only for attachments, and no message has it as a file`)
+		}
+		return err
+	})
 }
 
 func read(ctx context.Context, files fs.FS, sink reader.Sink) error {
@@ -105,6 +121,9 @@ func read(ctx context.Context, files fs.FS, sink reader.Sink) error {
 		if path.Ext(name) != ".index" { // an export keeps it for the next export of changes
 			sink.Ignored(name, "its name does not end in .jsonl, and no message has it as a file")
 		}
+	}
+	if err := reportMisplaced(files, sink); err != nil {
+		return err
 	}
 	buffer := bufio.NewReaderSize(nil, format.MaxLine+len("\r\n"))
 	for _, name := range names {
@@ -138,7 +157,11 @@ func (f *file) read(ctx context.Context, r *bufio.Reader) error {
 			return nil
 		}
 	}
-	if head, _ := r.Peek(1); string(head) == "[" {
+	switch head, err := r.Peek(1); {
+	case errors.Is(err, io.EOF): // a query that has failed leaves such a file
+		f.sink.Ignored(f.at.File, "it is empty")
+		return nil
+	case string(head) == "[":
 		f.sink.Invalid(f.at, errors.New("the file is one JSON array: write one record on each line, as \"jq -c '.[]'\" does"))
 		return nil
 	}

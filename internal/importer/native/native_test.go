@@ -62,12 +62,13 @@ func TestRead(t *testing.T) {
 		"joined files":              {files{"a.jsonl": counted + ann + endOf1 + "\uFEFF" + counted + ann + endOf1}, "a.jsonl:2 user \"安\"\na.jsonl:5 user \"安\""},
 		"cut inside a line":         {files{"a.jsonl": ann + ann[:12]}, "a.jsonl:1 user \"安\"\na.jsonl:2 ! the file ends in the middle of"},
 		"cut between lines":         {files{"a.jsonl": counted + ann}, "a.jsonl:2 user \"安\"\na.jsonl ! the end record that the header"},
+		"an empty file":             {files{"a.jsonl": "", "b.jsonl": ann}, "a.jsonl ignored\nb.jsonl:1 user \"安\""},
 		"an array":                  {files{"a.json": "[\n" + ann + "]"}, "a.json ! the file is one JSON array: wr"},
 		"a line is missing":         {files{"a.jsonl": counted + endOf1}, "a.jsonl:2 ! the end record counts 1 record"},
 		"a line is too long":        {files{"a.jsonl": strings.Repeat("x", 3*format.MaxLine) + "\n" + ann}, "a.jsonl:1 ! the line has more than 1048576\na.jsonl:2 user \"安\""},
 		"other files": {
 			files{"files/upload.jsonl": ann, "notes.txt": "", "since.index": "", "ids.jsonl": `{"mapped":"user"}`, "rejects.jsonl": `{"file":"a"}`, "sub/b.ndjson": ann},
-			"notes.txt ignored\nids.jsonl ignored\nrejects.jsonl ignored\nsub/b.ndjson:1 user \"安\"",
+			"notes.txt ignored\nfiles/upload.jsonl ignored\nids.jsonl ignored\nrejects.jsonl ignored\nsub/b.ndjson:1 user \"安\"",
 		},
 	} {
 		fsys := fstest.MapFS{}
