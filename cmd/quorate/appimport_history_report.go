@@ -121,6 +121,13 @@ func historyNotes(r *importer.Report) (lines []string) {
 	} else if r.Mapped > 0 && r.Mode == importer.DryRun {
 		lines = append(lines, plural.Of(r.Mapped, "id", "ids")+" would change.")
 	}
+	if users := r.Parts["user"]; users != nil && users.Deleted > 0 && r.Mode != importer.Verify {
+		subject := plural.Of(users.Deleted, "user was", "users were")
+		if r.Mode == importer.DryRun {
+			subject = plural.Of(users.Deleted, "user", "users") + " would be"
+		}
+		lines = append(lines, subject+" erased with all their messages, which cannot be undone.")
+	}
 	if r.Mode == importer.DryRun {
 		lines = append(lines, "This was a dry run: nothing has changed.")
 	}

@@ -143,6 +143,13 @@ func TestImportHistory(t *testing.T) {
 	saveLines(t, "lost.jsonl", `{'type':'reaction','conversation':'team','message':9,'user':'ann','emoji':'x'}`, `{'type':'pin','conversation':'team','message':1}`)
 	expectImport(t, "lost.jsonl", exitFailed, `lost.jsonl:1: reaction: the message "9"`)
 	expectImport(t, "lost.jsonl --skip-invalid", exitFailed, "pin 1 1 0", "reaction 1 0 0 0 0 0 1")
+
+	saveLines(t, "old/new.jsonl", `{'type':'message','conversation':'team','id':5,'time':'2025-03-03T00:00:00Z','files':[{'path':'files/menu.txt'}]}`)
+	expectImport(t, "old/new.jsonl --dry-run", exitDone, "file 1 1 0 0 0 0 0 This was a dry run")
+	saveLines(t, "erase.jsonl", `{'type':'user','id':'bob','deleted':true}`)
+	expectImport(t, "erase.jsonl --dry-run", exitDone, "1 user would be erased")
+	expectImport(t, "erase.jsonl", exitDone, "1 user was erased")
+	expectImport(t, "later.jsonl", exitDone, "message: it is left out, because its user was erased")
 }
 
 func TestImportRefusesFlagsAndArchives(t *testing.T) {

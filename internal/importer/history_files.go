@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync/atomic"
 
@@ -78,6 +79,12 @@ func (s *recordSender) sendAttachment(ctx context.Context, i *item, u *loader.Fi
 	return nil
 }
 
+// hasAllContents reports whether the source has a path or a URL for each file of a record.
+func hasAllContents(i *item) bool {
+	record, err := format.Parse(i.text)
+	return err == nil && !slices.ContainsFunc(format.FilesOf(record), func(f format.File) bool { return f.Path == "" && f.URL == "" })
+}
+
 // store uploads a file from an offset on. It returns why the file cannot be stored, or an error that ends the run.
 func (s *recordSender) store(ctx context.Context, from fs.FS, u *loader.FileUpload, offset int64) (refused string, _ error) {
 	content, err := openAttachment(ctx, from, s.history.Download, &u.File)
@@ -140,7 +147,7 @@ func openAttachment(ctx context.Context, from fs.FS, client *download.Client, f 
 	isPage := strings.Contains(f.Type, "html") || strings.Contains(strings.ToLower(path.Ext(f.Name)), "htm")
 	downloaded, err := client.Get(ctx, f.URL, isPage)
 	if err != nil {
-		return nil, fmt.Errorf("it stays a link until a later run can %w", err)
+		return nil, fmt.Errorf("it stays a link, and the next run tries again: %w", err)
 	}
 	f.Size, f.Type = downloaded.Size, cmp.Or(f.Type, downloaded.Type)
 	return &attachment{downloaded: downloaded}, nil

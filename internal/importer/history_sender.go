@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -114,6 +115,12 @@ func (s *recordSender) count(b *batch, a *loader.Answer) {
 			if s.Mode != Take && isMissing(r.Text) { // an earlier batch would have created it
 				outcome = loader.OutcomeAdded
 				continue
+			}
+			if s.Mode != Take && strings.HasPrefix(r.Text, loader.NoContent) && hasAllContents(i) { // they would have been sent
+				continue
+			}
+			if outcome == loader.OutcomeErased && r.Text == loader.DeletedHere {
+				r.Text = "it is left out, because its user was erased in this cluster"
 			}
 			i.of.remark.Store(true)
 			remark := Remark{File: i.file, Line: i.number, Text: r.Text, Taken: r.Taken, Gone: outcome == loader.OutcomeErased}

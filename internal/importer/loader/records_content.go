@@ -116,7 +116,7 @@ func (l *recordLine) composeElements(m *format.Message) {
 		l.note("a credential is removed from the link to a file")
 	}
 	if missing {
-		l.note("the content of a file is missing, so the message only has its name")
+		l.note(NoContent + ", so the message only has its name")
 	}
 	if at := m.Location; at != nil {
 		elements = append(elements, &pb.Element{What: &pb.Element_Location{Location: &pb.Location{Latitude: at.Latitude, Longitude: at.Longitude}}})

@@ -24,6 +24,9 @@ const (
 	OutcomeAgain   = '-' // it is in [Answer.Again]
 )
 
+// NoContent starts the remark about a record that is stored without one of its files.
+const NoContent = "the content of a file is missing"
+
 // Remarks about [Records] that name something that does not exist. See also [NoConversation].
 const (
 	NoMessage = state.RemarkNoMessage // the record is not imported
