@@ -2,7 +2,7 @@ package format
 
 import "github.com/quorate/quorate/wire"
 
-// RoomSettings are the settings of a room or a group, as in `configure_room`.
+// RoomSettings holds the settings of a room or a group, as in `configure_room`.
 type RoomSettings struct {
 	InConversation
 	MessagesPerSecond uint32 `json:"messages_per_second,omitempty"` // The budget of all viewers of a room together.
