@@ -47,7 +47,7 @@ func checkStruct(v reflect.Value, deleted bool) error {
 			return inField(f.name, err)
 		}
 	}
-	if c, ok := v.Addr().Interface().(checker); ok && !deleted {
+	if c, ok := reflect.TypeAssert[checker](v.Addr()); ok && !deleted {
 		return c.check()
 	}
 	return nil

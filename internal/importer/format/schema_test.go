@@ -173,7 +173,7 @@ func TestSchema(t *testing.T) {
 		})
 		fmt.Fprintf(&page, "### `%s`\n\n%s\n", name, table)
 	}
-	for i := 0; i < len(d.nested); i++ {
+	for i := 0; i < len(d.nested); i++ { //nolint:intrange // the list grows
 		goType := d.nested[i]
 		schema, table := d.describeStruct(goType, "")
 		d.defs[goType.Name()] = schema
