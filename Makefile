@@ -53,7 +53,7 @@ test: ## Run the quick tests; with FULL=1, all that CI runs
 # a change to what it covers: docs/design/testing.md has the list. ".ci/run release-check" first installs their tools.
 guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide python-guide
 release-check: ## Run the long and the random checks, which CI leaves out
-	$(MAKE) -j1 --keep-going limits firefox phone-export leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
+	$(MAKE) -j1 --keep-going limits firefox example-next phone-export leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
 	  mutants sim fuzz c-fuzz c-windows c-godot csharp-mono csharp-webgl kubernetes query-costs integration-all SEEDS=101-150
 
 # A client that cannot run fails these targets, where "make clients" would skip it.
@@ -307,9 +307,14 @@ web/react-native/node_modules/.package-lock.json: web/react-native/package-lock.
 	@touch $@
 
 # Follows docs/tutorial.md and the guides' first example in a new directory, with the packed packages and Chromium.
-# It also installs them in projects with Jest and Next.js.
+# It also installs them in projects with Jest and Next.js, and in the apps of web/examples.
 tutorial: build web/node_modules/.package-lock.json
-	cd web && TUTORIAL=1 npx vitest run tutorial packaging
+	cd web && TUTORIAL=1 npx vitest run tutorial packaging example-apps
+
+# The marketplace of web/examples in a production build of Next.js, with the packed packages and Chromium.
+.PHONY: example-next
+example-next: build web/node_modules/.package-lock.json
+	cd web && EXAMPLE_NEXT=1 npx vitest run example-apps
 
 # The Node.js server library of the last commit, installed outside the checkout from a git URL and from a packed file.
 .PHONY: server-package java-client

@@ -6,7 +6,7 @@ import ts from "typescript-eslint";
 export default defineConfig(
   {
     ignores: [
-      "*/dist",
+      "**/dist",
       "client/src/gen",
       "server/src/gen",
       "*/page",
@@ -26,6 +26,18 @@ export default defineConfig(
     rules: { "no-unused-vars": ["error", { varsIgnorePattern: "^[A-Z]" }] },
   },
   {
+    files: ["examples/**/*.{js,jsx}"],
+    languageOptions: {
+      parserOptions: { ecmaFeatures: { jsx: true } },
+      globals: Object.fromEntries(
+        "console document fetch location process Response URL URLSearchParams"
+          .split(" ")
+          .map((name) => [name, false]),
+      ),
+    },
+    rules: { "no-unused-vars": ["error", { varsIgnorePattern: "^[A-Z]" }] },
+  },
+  {
     files: ["**/*.{ts,tsx}"],
     extends: [ts.configs.recommendedTypeChecked],
     plugins: { "react-hooks": reactHooks },
@@ -36,7 +48,7 @@ export default defineConfig(
     languageOptions: {
       parserOptions: {
         // One program for all files. With one for each directory, the shared types are checked five times.
-        project: "tsconfig.eslint.json",
+        project: ["tsconfig.eslint.json", "examples/marketplace/tsconfig.json"],
         tsconfigRootDir: import.meta.dirname,
       },
     },

@@ -1,24 +1,18 @@
 // Adds a CommonJS copy of a built package in dist/cjs, for Jest and other loaders that cannot require ES modules.
 // It runs in the package's directory, after tsc. Its arguments name the dependencies that exist only as ES modules.
 import { build } from "esbuild";
-import {
-  cpSync,
-  existsSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
+import { writeLicences } from "./licences.js";
 
 const outdir = "dist/cjs";
 const included = process.argv.slice(2);
 
 rmSync(outdir, { recursive: true, force: true });
-// The entry point for mini programs is a bundle of its own.
+// The entry points for mini programs and for a script tag are bundles of their own.
 const files = readdirSync("dist", { recursive: true }).filter(
-  (file) => !file.startsWith("miniprogram"),
+  (file) => !/^(miniprogram|script|widget.script)/.test(file),
 );
 
 // Each module stays a file, so that all entry points share one copy of it.
@@ -54,17 +48,4 @@ for (const file of files.filter((file) => file.endsWith(".d.ts")))
   cpSync(path.join("dist", file), path.join(outdir, file));
 writeFileSync(path.join(outdir, "package.json"), '{ "type": "commonjs" }\n');
 
-const packages = new Set(
-  Object.keys(metafile.inputs).flatMap(
-    (file) => file.match(/^.*node_modules\/(@[^/]+\/)?[^/]+/)?.[0] ?? [],
-  ),
-);
-const licences = [...packages].sort().map((dir) => {
-  const file = ["LICENSE", "license", "LICENSE.md"]
-    .map((name) => path.join(dir, name))
-    .find(existsSync);
-  if (!file) throw new Error(`${dir} has no licence file`);
-  return `${dir.split("node_modules/").at(-1)}\n\n${readFileSync(file, "utf8")}`;
-});
-if (licences.length > 0)
-  writeFileSync(path.join(outdir, "LICENSES.txt"), licences.join("\n\n"));
+writeLicences(metafile, outdir);

@@ -1,7 +1,6 @@
 // Installs the packed packages in new projects outside the checkout. It installs from the npm registry.
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import {
   Timeline,
@@ -11,18 +10,12 @@ import {
   type Conversation,
 } from "@quorate/client";
 import { build } from "esbuild";
-import {
-  afterAll,
-  beforeAll,
-  describe,
-  expect,
-  onTestFinished,
-  test,
-} from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { hasChromium, launch } from "./lib/browser.js";
 import { Cluster } from "./lib/cluster.js";
 import { shell } from "./lib/manual.js";
+import { developerEnv, packForTests } from "./lib/packed.js";
 import { web } from "./lib/paths.js";
 import { spawnBound } from "./lib/spawn.js";
 import { until } from "./lib/until.js";
@@ -34,40 +27,12 @@ const wait = Number(process.env.WAIT ?? 120_000);
 describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
   const cluster = Cluster.forTests({ args: ["--nodes=1"] });
   const env = {
-    // "npm run" and Vitest set variables that an app's developer does not have.
-    ...Object.fromEntries(
-      Object.entries(process.env).filter(
-        ([name]) => !/^(npm_|NODE_ENV|NODE_PATH|FORCE_COLOR)/.test(name),
-      ),
-    ),
-    NEXT_TELEMETRY_DISABLED: "1",
+    ...developerEnv,
     DEBUG_PRINT_LIMIT: "0",
     WAIT: String(wait),
   };
-  let home: string;
-
-  beforeAll(async () => {
-    home = mkdtempSync(path.join(tmpdir(), "quorate-packaging-"));
-    await shell(
-      `npm pack --silent --workspace client --workspace react --pack-destination ${home}`,
-      web,
-      env,
-    );
-  }, 600_000);
-  afterAll(() => rmSync(home, { recursive: true, force: true }));
-
-  /** Copies a project of test/packaging, and installs the packages in it, once. */
-  async function install(project: string): Promise<string> {
-    const dir = path.join(home, project);
-    if (existsSync(dir)) return dir;
-    cpSync(path.join(web, "test/packaging", project), dir, { recursive: true });
-    await shell(
-      "npm install --no-audit --no-fund --ignore-scripts --prefer-offline ../quorate-*.tgz",
-      dir,
-      env,
-    );
-    return dir;
-  }
+  const installIn = packForTests("client", "react");
+  const install = (project: string) => installIn(`test/packaging/${project}`);
 
   async function optionsOf(user: string) {
     const { id: app, key } = cluster.app;

@@ -5,6 +5,10 @@ import { RefusedBar } from "./find/refused-bar.js";
 import { UnreadMarks } from "./find/unread-marks.js";
 import { Guard } from "./guard.js";
 import { useFeatures } from "./hooks/features.js";
+import {
+  useFilteredChats,
+  type ChatProperties,
+} from "./hooks/find/filtered-chats.js";
 import { useArchivedChats, useFolderChats } from "./hooks/find/folders.js";
 import { mentionCount } from "./hooks/find/inbox.js";
 import { useChats, useConnection } from "./hooks/index.js";
@@ -22,10 +26,13 @@ export interface ChatListProps {
   onSelect: (conversation: string) => void;
   /** Shows only the chats in this folder. */
   folder?: string;
+  /** Shows only the chats with these properties, such as `{ status: "open" }`. The app setting `chats.properties` must name them. */
+  properties?: ChatProperties;
 }
 
 /** The user's chats, with previews, presence, unread counts and a menu. */
 export function ChatList(props: ChatListProps): ReactNode {
+  if (props.properties) return <MatchingChats {...props} />;
   return props.folder ? (
     <FolderChats key={props.folder} {...props} />
   ) : (
@@ -79,6 +86,18 @@ function FolderChats(props: ChatListProps): ReactNode {
   const { strings } = useConfig();
   const pages = useFolderChats(props.folder!);
   return <Rows {...props} empty={strings.emptyFolder} pages={pages} />;
+}
+
+function MatchingChats(props: ChatListProps): ReactNode {
+  const { strings } = useConfig();
+  const { folder, properties } = props;
+  const pages = useFilteredChats(properties!);
+  const items = folder
+    ? pages.items.filter((chat) => chat.folders.includes(folder))
+    : pages.items;
+  return (
+    <Rows {...props} empty={strings.noChats} pages={{ ...pages, items }} />
+  );
 }
 
 function Rows({

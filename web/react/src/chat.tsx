@@ -7,8 +7,10 @@ import { useFindViews } from "./find/views.js";
 import { Guard } from "./guard.js";
 import { useChatHistory } from "./history.js";
 import { useFeatures } from "./hooks/features.js";
+import type { ChatProperties } from "./hooks/find/filtered-chats.js";
 import { useStable } from "./hooks/resource.js";
 import { Icon } from "./icon.js";
+import { focusedElement } from "./layout.js";
 import {
   NavigationContext,
   useNavigation,
@@ -27,6 +29,8 @@ export interface ChatProps extends Omit<ChatRootProps, "children"> {
   onConversationChange?: (conversation: string) => void;
   /** The code of an invite link that the user has opened. A dialog offers to join. */
   invite?: string;
+  /** Lists only the chats with these properties, such as `{ status: "open" }`. The app setting `chats.properties` must name them. */
+  properties?: ChatProperties;
   /** Shown above the chat list. */
   header?: ReactNode;
   /** Shown below the chat list. */
@@ -61,6 +65,7 @@ function Layout({
   footer,
   tabs,
   invite,
+  properties,
 }: ChatProps): ReactNode {
   const { strings, Contacts, AccountSettings } = useConfig();
   // Each row of the contacts leads to a profile.
@@ -102,11 +107,11 @@ function Layout({
     // A covered element does not take the focus.
     for (const element of [...rows, ...all(".qr-list")]) {
       element.focus({ preventScroll: true });
-      if (element === document.activeElement) return;
+      if (element === focusedElement()) return;
     }
   }, [open]);
   const views: SidebarView[] = [
-    ...useFindViews(communityOf(open) ?? open, select),
+    ...useFindViews(communityOf(open) ?? open, select, properties),
     {
       key: "contacts",
       icon: "members",

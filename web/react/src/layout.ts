@@ -10,6 +10,14 @@ export function hasLayout(): boolean {
   );
 }
 
+/** Returns the element that has the focus, also inside a shadow root. */
+export function focusedElement(): HTMLElement | null {
+  let element = document.activeElement;
+  while (element?.shadowRoot?.activeElement)
+    element = element.shadowRoot.activeElement;
+  return element as HTMLElement | null;
+}
+
 /** Scrolls as little as needed to show an element. */
 export function scrollIntoView(element: Element | null): void {
   element?.scrollIntoView?.({ block: "nearest" });
@@ -21,7 +29,7 @@ export function showModal(dialog: HTMLDialogElement): () => void {
     dialog.showModal();
     return () => dialog.close();
   }
-  const opener = document.activeElement as HTMLElement | null;
+  const opener = focusedElement();
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Escape") return;
     event.stopPropagation();

@@ -4,6 +4,7 @@ import { Guard } from "./guard.js";
 import { useCloseOnBack } from "./history.js";
 import { useStable } from "./hooks/resource.js";
 import { IconButton } from "./icon.js";
+import { focusedElement } from "./layout.js";
 import {
   NavigationContext,
   useNavigation,
@@ -44,14 +45,14 @@ export function Panel({
   useCloseOnBack(onClose);
   useEffect(() => {
     const panel = ref.current!;
-    const opener = document.activeElement as HTMLElement | null;
+    const opener = focusedElement();
     (
       panel.querySelector<HTMLElement>("textarea, [type=search]") ?? panel
     ).focus();
     return () => {
       if (
-        document.activeElement === document.body ||
-        panel.contains(document.activeElement)
+        focusedElement() === document.body ||
+        panel.contains(focusedElement())
       )
         opener?.focus({ preventScroll: true });
     };

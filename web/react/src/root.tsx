@@ -1,10 +1,4 @@
-import {
-  useEffect,
-  useMemo,
-  useState,
-  type CSSProperties,
-  type ReactNode,
-} from "react";
+import { useEffect, useMemo, useState, type ReactNode } from "react";
 import * as actions from "./actions/components.js";
 import { AlertHost } from "./alerts/host.js";
 import { isAway, onAwayChange } from "./attention.js";
@@ -19,6 +13,7 @@ import { isTouchScreen } from "./layout.js";
 import * as media from "./media/components.js";
 import * as people from "./people/components.js";
 import { Avatar } from "./avatar.js";
+import { variablesOf } from "./brand-style.js";
 import { CallHost } from "./calls/host.js";
 import type { CallSettings } from "./calls/props.js";
 import { Composer } from "./composer.js";
@@ -134,15 +129,6 @@ export function Root(props: ChatRootProps): ReactNode {
       <RootElement {...props} />
     </KitProvider>
   );
-}
-
-function variablesOf({ color, font, radius, solid }: Brand): CSSProperties {
-  return {
-    "--qr-accent": color,
-    "--qr-own-bubble": solid ? "var(--qr-accent)" : undefined,
-    "--qr-font": font,
-    "--qr-radius": radius === undefined ? undefined : `${radius}px`,
-  } as CSSProperties;
 }
 
 function RootElement({

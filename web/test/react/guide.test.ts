@@ -5,19 +5,19 @@ import { expect, onTestFinished, test } from "vitest";
 import { codeBlocks } from "../lib/manual.js";
 import { web } from "../lib/paths.js";
 
-test("each component in the React guide compiles", () => {
+test("each component in the React guides compiles", () => {
   // Below web, the examples find React's types.
   const dir = mkdtempSync(path.join(web, ".guide-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  const blocks = codeBlocks("docs/guides/react.md").filter(
-    ({ language }) => language === "tsx",
-  );
+  const blocks = ["react", "support-widget"]
+    .flatMap((page) => codeBlocks(`docs/guides/${page}.md`))
+    .filter(({ language }) => language === "tsx");
   expect(blocks.length).toBeGreaterThan(8);
-  for (const { code, line } of blocks)
+  for (const [index, { code, line }] of blocks.entries())
     writeFileSync(
       path.join(
         dir,
-        /^\/\/ (\w+\.tsx)\n/.exec(code)?.[1] ?? `line-${line}.tsx`,
+        /^\/\/ (\w+\.tsx)\n/.exec(code)?.[1] ?? `${index}-line-${line}.tsx`,
       ),
       code,
     );

@@ -7,6 +7,7 @@ import {
   noticesBefore,
   previewOf,
   quotedBy,
+  unreadIndexAt,
   useListStart,
   useMarkRead,
   useMessages,
@@ -92,6 +93,7 @@ function OpenList({
   };
   const isDelivered = useOwnDelivered(conversation, messages, room);
   const notices = useNotices(thread ? "" : conversation, timeline);
+  const user = useUser();
   const markRead = useMarkRead(conversation, thread);
   useEffect(() => {
     if (visible && marksRead)
@@ -118,7 +120,9 @@ function OpenList({
         {notices.length > 0 && <Notices notices={notices} />}
       </View>
     );
-  const unreadIndex = firstUnread ? indexAt(rows, firstUnread.seq) : -1;
+  const unreadIndex = firstUnread
+    ? unreadIndexAt(rows, firstUnread.seq, user)
+    : -1;
   return (
     <View style={canvas}>
       {failure && <Banner text={failure} />}

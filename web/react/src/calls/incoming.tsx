@@ -8,6 +8,7 @@ import { useChatFields } from "../hooks/chats.js";
 import { usePerson } from "../hooks/people.js";
 import { Icon, IconButton } from "../icon.js";
 import { isCharacter } from "../keyboard.js";
+import { focusedElement } from "../layout.js";
 import type { IncomingCallProps } from "./props.js";
 import { useHiddenAlert, useTone } from "./ring.js";
 
@@ -21,7 +22,7 @@ export function IncomingCall({ call }: IncomingCallProps): ReactNode {
   const profile = usePerson(call.caller)?.profile;
   const [silenced, setSilenced] = useState(false);
   const [typing, setTyping] = useState(() => {
-    const field = document.activeElement as HTMLInputElement | null;
+    const field = focusedElement() as HTMLInputElement | null;
     return (
       !!field?.isContentEditable ||
       (typeof field?.selectionStart === "number" && field.value !== "")

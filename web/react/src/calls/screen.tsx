@@ -8,6 +8,7 @@ import { useCalls } from "../hooks/calls/calls.js";
 import { useChatFields } from "../hooks/chats.js";
 import { Icon, IconButton } from "../icon.js";
 import { onEscape } from "../keyboard.js";
+import { focusedElement } from "../layout.js";
 import type { AllStrings } from "../locales/en.js";
 import type { CallScreenProps } from "./props.js";
 import { Tiles } from "./tiles.js";
@@ -50,11 +51,11 @@ export function CallScreen({ call }: CallScreenProps): ReactNode {
   useEffect(() => {
     if (!full) return;
     const section = ref.current!;
-    const opener = document.activeElement as HTMLElement | null;
+    const opener = focusedElement();
     section.focus();
     return () => {
-      const { activeElement, body } = document;
-      if (activeElement === body || activeElement === section)
+      const focused = focusedElement();
+      if (focused === document.body || focused === section)
         opener?.focus({ preventScroll: true });
     };
   }, [full]);

@@ -13,7 +13,7 @@ import type { ComposerState } from "../hooks/composer.js";
 import { useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
 import { isComposing } from "../keyboard.js";
-import { hasLayout, isTouchScreen } from "../layout.js";
+import { focusedElement, hasLayout, isTouchScreen } from "../layout.js";
 import { EmojiSuggestions, useEmojiSuggestions } from "./emoji-suggestions.js";
 import { useTypingAnywhere } from "./typing-anywhere.js";
 
@@ -71,7 +71,7 @@ export function Input({
     const input = field.current!;
     input.focus();
     // An app's own picker need not be modal, and jsdom has no modal dialogs.
-    const inert = document.activeElement !== input;
+    const inert = focusedElement() !== input;
     if (!inert) insert(one);
     picked.current.push(inert ? one : "");
   };

@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode } from "react";
+import { useEffect, useRef, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { scrollIntoView } from "../layout.js";
 import type { MentionPickerProps } from "./props.js";
@@ -42,11 +42,13 @@ export function SuggestionList<T>({
   onPick: (suggestion: T) => void;
   children: (suggestion: T) => ReactNode;
 }): ReactNode {
+  const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    scrollIntoView(document.getElementById(`${id}-${active}`));
+    scrollIntoView(list.current!.querySelector("[aria-selected=true]"));
   }, [id, active]);
   return (
     <div
+      ref={list}
       id={id}
       className="qr-mention-picker"
       role="listbox"

@@ -1,6 +1,7 @@
 import { useEffect, type RefObject } from "react";
 import { useStable } from "../hooks/resource.js";
 import { isCharacter } from "../keyboard.js";
+import { focusedElement } from "../layout.js";
 
 const areas = ".qr-panel, .qr-column, .qr-conversation, .qr-root";
 const ownsKeys =
@@ -28,7 +29,7 @@ export function useTypingAnywhere(
 ): void {
   const paste = useStable(onPaste);
   useEffect(() => {
-    let area = document.activeElement?.closest(areas);
+    let area = focusedElement()?.closest(areas);
     const takeFocus = (event: Event) => {
       if (
         event.defaultPrevented ||

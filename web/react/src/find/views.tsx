@@ -17,10 +17,17 @@ import { TabBadge, type SidebarView } from "../sidebar.js";
 export function useFindViews(
   selected: string,
   open: (conversation: string, at?: MessageTarget) => void,
+  properties?: ChatListProps["properties"],
 ): SidebarView[] {
   const { strings, NewChat, ThreadList, MentionList } = useConfig();
   const on = useFeatures();
-  const chats = <FilteredChats selected={selected} onSelect={open} />;
+  const chats = (
+    <FilteredChats
+      selected={selected}
+      onSelect={open}
+      properties={properties}
+    />
+  );
   const views: (SidebarView | false)[] = [
     {
       key: "chats",

@@ -7,6 +7,7 @@ export { findLinks, type LinkSpan } from "../message/links.js";
 export { noticesBefore } from "../message-list/notice-runs.js";
 export {
   indexAt,
+  unreadIndexAt,
   isUnsent,
   keyOf,
   messageAt,

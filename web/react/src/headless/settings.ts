@@ -9,9 +9,8 @@ import { Formats, usableLocale } from "../formats.js";
 import { FeatureContext, type FeatureChoice } from "../hooks/features.js";
 import { LocaleContext } from "../hooks/provider.js";
 import { TypesContext } from "../hooks/typed.js";
-import { en, type AllStrings, type Strings } from "../locales/en.js";
-import { withDefaults } from "../locales/translation.js";
-import { zh } from "../locales/zh.js";
+import { type AllStrings, type Strings } from "../locales/en.js";
+import { textsOf } from "../locales/texts.js";
 import type { AppActions } from "./app-actions.js";
 import { checkMessageTypes, type MessageType } from "./message-types.js";
 import { useToday } from "./today.js";
@@ -73,11 +72,9 @@ export function KitProvider({
   const formats = useMemo(() => new Formats(locale, today), [locale, today]);
   const kit = useMemo<Kit>(() => {
     checkMessageTypes(messageTypes);
-    const chinese = /^zh\b/i.test(locale);
     return {
       locale,
-      language: chinese || strings ? locale : "en",
-      strings: withDefaults(strings, chinese ? zh : en),
+      ...textsOf(locale, strings),
       formats,
       messageTypes,
       actions,

@@ -108,7 +108,7 @@ function luminanceOf(color: string): number {
 }
 
 const blackOrWhite = (background: string) =>
-  luminanceOf(background) < 0.179 ? "#ffffff" : "#000000";
+  luminanceOf(background) < 0.1833 ? "#ffffff" : "#000000";
 
 function mix(color: string, share: number, rest: string): string {
   const others = channelsOf(rest);

@@ -6,6 +6,7 @@ import { findEn } from "./find.js";
 import { mediaEn } from "./media.js";
 import { peopleEn } from "./people.js";
 import { count } from "./plural.js";
+import { widgetEn } from "./widget.js";
 
 /** The texts that every translation must have. */
 const required = {
@@ -151,6 +152,7 @@ export const en = {
   ...findEn,
   ...mediaEn,
   ...peopleEn,
+  ...widgetEn,
   editedBy: (name: string) => `Edited by ${name}`,
   cannotShow: "This could not be shown.",
   cannotLoad: "This could not be loaded. Check your connection.",

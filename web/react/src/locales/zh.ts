@@ -5,6 +5,7 @@ import { discoverZh } from "./discover.js";
 import { findZh } from "./find.js";
 import { mediaZh } from "./media.js";
 import { peopleZh } from "./people.js";
+import { widgetZh } from "./widget.js";
 import type { AllStrings } from "./en.js";
 
 /** The texts in Simplified Chinese. */
@@ -16,6 +17,7 @@ export const zh: AllStrings = {
   ...findZh,
   ...mediaZh,
   ...peopleZh,
+  ...widgetZh,
 
   // General
   cannotShow: "无法显示此内容。",

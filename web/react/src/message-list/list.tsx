@@ -20,6 +20,7 @@ import {
 } from "../headless/list.js";
 import { useNotices } from "../hooks/actions/notices.js";
 import { useSelection } from "../hooks/actions/selection.js";
+import { useUser } from "../hooks/provider.js";
 import { useMarkRead, useMessages } from "../hooks/index.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
@@ -29,7 +30,13 @@ import { Announcer } from "./announcer.js";
 import { noticesBefore } from "./notice-runs.js";
 import { usePosition } from "./positions.js";
 import { RowElements } from "./row.js";
-import { indexAt, isUnsent, messageAt, quotedBy } from "./rows.js";
+import {
+  indexAt,
+  isUnsent,
+  messageAt,
+  quotedBy,
+  unreadIndexAt,
+} from "./rows.js";
 import { useScroll } from "./scroll.js";
 import { UnreadBelow } from "./unread-below.js";
 import { VisibilityTracker } from "./visibility.js";
@@ -77,6 +84,7 @@ const OpenList = memo(function OpenList({
   community,
 }: MessageListProps & ListStart): ReactNode {
   const { strings, Notices, SelectionBar } = useConfig();
+  const user = useUser();
   const position = usePosition(conversation, thread);
   const [left] = useState(() => (at ? undefined : position.get()));
   const timeline = useMessages(conversation, {
@@ -139,7 +147,9 @@ const OpenList = memo(function OpenList({
     (_, i) => rows.length - 1 - i,
   );
   if (focused) kept.push(indexAt(rows, focused));
-  const unreadIndex = firstUnread ? indexAt(rows, firstUnread.seq) : -1;
+  const unreadIndex = firstUnread
+    ? unreadIndexAt(rows, firstUnread.seq, user)
+    : -1;
   const hint =
     (timeline.error && errorText(timeline.error, strings)) ??
     (rows.length === 0 &&

@@ -21,6 +21,18 @@ export function indexAt(rows: readonly Row[], seq: bigint): number {
   return low;
 }
 
+/** Like `indexAt`, but it skips the user's own messages, which are never unread. */
+export function unreadIndexAt(
+  rows: readonly Row[],
+  seq: bigint,
+  user: string,
+): number {
+  let index = indexAt(rows, seq);
+  const isOwn = (row?: Row) => row && !isUnsent(row) && row.from === user;
+  while (isOwn(rows[index])) index++;
+  return index;
+}
+
 /** Returns the loaded message with a sequence number. */
 export function messageAt(
   rows: readonly Row[],

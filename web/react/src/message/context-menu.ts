@@ -27,11 +27,15 @@ export function useContextMenu(): [
       },
       onContextMenu(event) {
         const { currentTarget: anchor, clientX: x, clientY: y } = event;
+        // The whole chat may be inside a dialog.
+        const inner = (event.target as Element).closest(
+          "a, video, input, textarea, dialog",
+        );
         if (
           selected.current ||
           event.shiftKey ||
           event.defaultPrevented ||
-          (event.target as Element).closest("a, video, input, textarea, dialog")
+          anchor.contains(inner)
         )
           return;
         event.preventDefault();

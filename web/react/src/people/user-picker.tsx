@@ -49,7 +49,9 @@ export function UserPicker({
     });
   const active = Math.min(moved ?? (query ? 0 : -1), options.length - 1);
   useEffect(() => {
-    scrollIntoView(document.getElementById(id + active));
+    const scope = input.current?.getRootNode() as
+      Document | ShadowRoot | undefined;
+    scrollIntoView(scope?.getElementById?.(id + active) ?? null);
   }, [id, active]);
 
   const add = (users: string[], rest = "") => {

@@ -5,6 +5,7 @@ import { Chat, Members, QuorateProvider } from "@quorate/react";
 import { themeOf } from "@quorate/react/headless";
 import { useConnection } from "@quorate/react/hooks";
 import { liveKit } from "@quorate/react/livekit";
+import { SupportWidget } from "@quorate/react/widget";
 import { createElement as h } from "react";
 
 const options = { app: "a", servers: [], token: "t" };
@@ -21,6 +22,8 @@ void connect();
 void keyValue.missing;
 // @ts-expect-error: there is no such theme
 h(Chat, { theme: "blue" });
+// @ts-expect-error: it needs a session
+h(SupportWidget, { title: "Help" });
 // @ts-expect-error: there is no such scheme
 themeOf("blue");
 // @ts-expect-error: an id is a string

@@ -25,3 +25,4 @@ export {
   type TopicActions,
   type Topics,
 } from "./topics.js";
+export { useFilteredChats, type ChatProperties } from "./filtered-chats.js";

@@ -1,0 +1,4 @@
+"use client";
+
+export type { SupportSession } from "./session.js";
+export { SupportWidget, type SupportWidgetProps } from "./widget.js";

@@ -1,0 +1,2 @@
+// Otherwise each build may ask the npm registry for a newer Next.js.
+export default { experimental: { agentUpgrade: false } };
