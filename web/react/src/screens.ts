@@ -8,6 +8,7 @@ export { ReactorList, ReaderList, VoterList } from "./actions/user-lists.js";
 export { Alerts } from "./alerts/alerts.js";
 export { LiveRoomBar, Viewers } from "./calls/live-room.js";
 export { CallPicker } from "./calls/picker.js";
+export { Tiles } from "./calls/tiles.js";
 export { DisappearingDialog } from "./compose/disappearing-dialog.js";
 export { EmojiPicker } from "./compose/emoji-picker.js";
 export { ScheduleDialog } from "./compose/schedule-dialog.js";

@@ -10,8 +10,11 @@ import { Icon, IconButton } from "../icon.js";
 import { onEscape } from "../keyboard.js";
 import { focusedElement } from "../layout.js";
 import type { AllStrings } from "../locales/en.js";
+import { screen } from "../on-demand.js";
 import type { CallScreenProps } from "./props.js";
-import { Tiles } from "./tiles.js";
+
+// The controls are in the first load, so that a failed download cannot keep a microphone on.
+const Tiles = /* @__PURE__ */ screen("Tiles");
 
 const fields = ["conversation", "title", "peerErased"] as const;
 
