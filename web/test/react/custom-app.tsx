@@ -34,6 +34,7 @@ import {
   type FeatureSwitches,
 } from "@quorate/react";
 import { use, type ReactNode } from "react";
+import { SupportWidget } from "../../react/src/widget/index.js";
 
 /** How the page adapts `Chat`. */
 export interface Custom {
@@ -41,6 +42,8 @@ export interface Custom {
   features?: FeatureSwitches;
   components?: keyof typeof components;
   withActions?: boolean;
+  /** Adds a support widget, which gets no session. */
+  withWidget?: boolean;
   /** The markup of an order's view. Default: its number. */
   orderHtml?: string;
 }
@@ -49,7 +52,7 @@ let orderHtml: string | undefined;
 
 /** The orders on which a part of the app fails. */
 const faulty = { summary: -1, view: -2, loading: -3, actions: -4 };
-const never = new Promise(() => {});
+const never = new Promise<never>(() => {});
 
 const order = defineMessageType({
   type: "order",
@@ -190,14 +193,17 @@ export function CustomChat({
 }: Custom & { conversation: string }): ReactNode {
   ({ orderHtml } = custom);
   return (
-    <Chat
-      alerts
-      conversation={conversation}
-      brand={custom.brand}
-      features={custom.features}
-      messageTypes={messageTypes}
-      actions={custom.withActions ? actions : undefined}
-      components={custom.components && components[custom.components]}
-    />
+    <>
+      <Chat
+        alerts
+        conversation={conversation}
+        brand={custom.brand}
+        features={custom.features}
+        messageTypes={messageTypes}
+        actions={custom.withActions ? actions : undefined}
+        components={custom.components && components[custom.components]}
+      />
+      {custom.withWidget && <SupportWidget session={() => never} />}
+    </>
   );
 }

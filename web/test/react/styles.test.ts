@@ -162,12 +162,12 @@ describe.runIf(hasChromium)("the kit's styles", () => {
     await converse(ann, bob);
     const kit = async () => {
       await stage.show(bob, { pageSize: 10 }); // the next call mounts a new root
-      const page = await stage.show(ann, { custom: {} });
+      const page = await stage.show(ann, { custom: { withWidget: true } });
       await page.locator(".qr-markdown pre").waitFor();
       await shows(page, ".qr-preview").toEqual(["You: Poll: Which?"]);
       await page.mouse.move(0, 0);
       return looks(
-        ".qr-composer *, .qr-header, .qr-chat-entry > .qr-row, .qr-item :not(.qr-meta, .qr-meta *)",
+        ".qr-launcher, .qr-composer *, .qr-header, .qr-chat-entry > .qr-row, .qr-item :not(.qr-meta, .qr-meta *)",
         [...visible, "display", "position", "d", "fill", "stroke"],
       );
     };

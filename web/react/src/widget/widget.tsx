@@ -9,6 +9,7 @@ import { variablesOf } from "../brand-style.js";
 import { subscribeToNothing, useStable } from "../hooks/resource.js";
 import { Icon } from "../icon.js";
 import { textsOf } from "../locales/texts.js";
+import { detectResets } from "../resets.js";
 import type { ChatRootProps } from "../root.js";
 import type { SupportChat } from "./chat.js";
 import {
@@ -77,6 +78,7 @@ function Widget({
   const { loaded, failed, retry } = useChatLoader(source, open, onError);
   return (
     <div
+      ref={detectResets}
       className={`qr-root qr-widget ${className}`}
       data-theme={props.theme}
       dir={props.dir}
