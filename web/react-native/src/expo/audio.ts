@@ -4,6 +4,7 @@ import {
   createAudioPlayer,
   requestRecordingPermissionsAsync,
   setAudioModeAsync,
+  type AudioRecorder,
 } from "expo-audio";
 import { File, Paths } from "expo-file-system";
 import { Platform } from "react-native";
@@ -17,9 +18,15 @@ const speech = {
   bitRate: 64_000,
 };
 
-/** While recording is allowed, an iPhone plays through its earpiece. */
-const setMode = (allowsRecording: boolean) =>
-  setAudioModeAsync({ allowsRecording, playsInSilentMode: true });
+/** How many recordings are starting or running. */
+let recordings = 0;
+
+/** The mode is the whole app's. On an iPhone, one that does not allow recording stops every recorder, and reports no error. */
+const setMode = () =>
+  setAudioModeAsync({
+    allowsRecording: recordings > 0,
+    playsInSilentMode: true,
+  });
 
 /** The player takes only files and URLs. */
 function temporaryFile(bytes: Uint8Array, name: string): File {
@@ -34,17 +41,20 @@ export const audio: AudioAdapter = {
   async record() {
     if (!(await requestRecordingPermissionsAsync()).granted)
       throw new PermissionError("microphone");
-    await setMode(true);
-    // The native class takes the platform's options beside the common ones.
-    const recorder = new AudioModule.AudioRecorder({
-      ...speech,
-      ...(Platform.OS === "ios" ? speech.ios : speech.android),
-    });
+    let recorder: AudioRecorder;
     const release = () => {
-      recorder.release();
-      return setMode(false);
+      recordings--;
+      recorder?.release();
+      return setMode();
     };
+    recordings++;
     try {
+      await setMode();
+      // The native class takes the platform's options beside the common ones.
+      recorder = new AudioModule.AudioRecorder({
+        ...speech,
+        ...(Platform.OS === "ios" ? speech.ios : speech.android),
+      });
       await recorder.prepareToRecordAsync();
       recorder.record();
     } catch (error) {
@@ -76,7 +86,7 @@ export const audio: AudioAdapter = {
       else onPosition(now.currentTime);
     });
     let wanted = true;
-    setMode(false).then(() => wanted && player.play(), onEnd);
+    setMode().then(() => wanted && player.play(), onEnd);
     const pause = () => {
       wanted = false;
       player.pause();

@@ -72,6 +72,7 @@ jest.mock("expo-audio", () => ({
     },
   },
   AudioModule: { AudioRecorder: jest.fn() },
+  createAudioPlayer: () => ({ addListener() {}, play() {} }),
   requestRecordingPermissionsAsync: jest.fn(),
   setAudioModeAsync: jest.fn(() => Promise.resolve()),
 }));
@@ -148,7 +149,7 @@ test("a denied camera or microphone names its permission", async () => {
   });
 });
 
-test("a recording uses the platform's format, and gives the microphone back", async () => {
+test("a recording uses the platform's format, outlasts a sound and another recording, and gives the microphone back", async () => {
   const native = {
     uri: "file:///v.m4a",
     prepareToRecordAsync() {},
@@ -164,11 +165,15 @@ test("a recording uses the platform's format, and gives the microphone back", as
   expect(Recorder.mock.lastCall![0]).toMatchObject({
     outputFormat: ios ? "aac " : "mpeg4",
   });
+  const allowsRecording = () =>
+    jest.mocked(Audio.setAudioModeAsync).mock.lastCall![0].allowsRecording;
+  audio.play("file:///other.m4a", { onPosition() {}, onEnd() {} });
+  expect(allowsRecording()).toBe(true);
+  await (await audio.record()).stop();
+  expect(allowsRecording()).toBe(true);
   expect(await recorder.stop()).toMatchObject({ type: "audio/mp4", size: 13 });
-  expect(native.release).toHaveBeenCalled();
-  expect(
-    jest.mocked(Audio.setAudioModeAsync).mock.lastCall![0].allowsRecording,
-  ).toBe(false);
+  expect(native.release).toHaveBeenCalledTimes(2);
+  expect(allowsRecording()).toBe(false);
 });
 
 test("push asks only when told to, names the service, and reads the platform's payload", async () => {
