@@ -28,7 +28,7 @@ import { Banner } from "../ui/banners.js";
 import { IconButton } from "../ui/buttons.js";
 import { Hint } from "../ui/item.js";
 import { layout } from "../ui/layout.js";
-import { useIsVisible } from "../ui/screen.js";
+import { useIsReadable, useIsVisible } from "../ui/screen.js";
 import { useOnScreen } from "./on-screen.js";
 import { ListRow, Notices } from "./row.js";
 import { useScrollEnd } from "./scroll-end.js";
@@ -95,10 +95,11 @@ function OpenList({
   const notices = useNotices(thread ? "" : conversation, timeline);
   const user = useUser();
   const markRead = useMarkRead(conversation, thread);
+  const readable = useIsReadable();
   useEffect(() => {
-    if (visible && marksRead)
+    if (readable && marksRead)
       markRead(onScreen.filter((row): row is Message => !isUnsent(row)));
-  }, [visible, marksRead, markRead, onScreen]);
+  }, [readable, marksRead, markRead, onScreen]);
   // The list reports an end only once, and that may have been before the cluster answered.
   const stuck = loaded && more && isOnScreen(rows[0]);
   const { loadOlder, loadNewer } = timeline;

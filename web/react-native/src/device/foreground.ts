@@ -16,6 +16,13 @@ export function useIsForeground(): boolean {
   return useSyncExternalStore(onAppState, isForeground);
 }
 
+const isActive = () => isForeground() && AppState.currentState !== "inactive";
+
+/** Follows whether the app is in the foreground, and not under a part of the system such as the notification centre. */
+export function useIsActive(): boolean {
+  return useSyncExternalStore(onAppState, isActive);
+}
+
 /** Tells the cluster when the app is in the background, where it gets push notifications. */
 export function useReportForeground(): void {
   const { client, report } = useSession();

@@ -31,17 +31,16 @@ export function ChatListScreen({
     <Screen
       {...props}
       title={strings.chats}
+      appActions={actions}
       actions={
-        <>
-          {actions}
-          {navigate && features.newChat && (
-            <IconButton
-              icon="compose"
-              label={strings.newChat}
-              onPress={() => navigate({ screen: "newChat" })}
-            />
-          )}
-        </>
+        navigate &&
+        features.newChat && (
+          <IconButton
+            icon="compose"
+            label={strings.newChat}
+            onPress={() => navigate({ screen: "newChat" })}
+          />
+        )
       }
     >
       {pushDenied && !dismissed && (

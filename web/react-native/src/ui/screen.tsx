@@ -11,7 +11,7 @@ import { Keyboard, StyleSheet, View } from "react-native";
 import { KeyboardAvoidingView } from "react-native-keyboard-controller";
 import { useSafeAreaInsets } from "react-native-safe-area-context";
 import { useColors, useStrings } from "../config.js";
-import { useIsForeground } from "../device/foreground.js";
+import { useIsActive, useIsForeground } from "../device/foreground.js";
 import type { Navigate, ScreenProps } from "../route.js";
 import { useBackButton } from "./back-button.js";
 import { ConnectionBanner, ErrorBanner } from "./banners.js";
@@ -22,6 +22,7 @@ import { Text } from "./text.js";
 
 const NavigateContext = createContext<Navigate | undefined>(undefined);
 const VisibleContext = createContext(true);
+const CoveredContext = createContext(false);
 
 /** Returns the surrounding screen's `navigate`, with a stable identity. */
 export const useNavigate = () => useContext(NavigateContext);
@@ -29,10 +30,19 @@ export const useNavigate = () => useContext(NavigateContext);
 /** Follows whether the user can see the surrounding screen. */
 export const useIsVisible = () => useContext(VisibleContext);
 
+/** Follows whether the user can read the surrounding screen: it is visible, and no sheet, photo or part of the system lies over it. */
+export function useIsReadable(): boolean {
+  const visible = useIsVisible();
+  const covered = useContext(CoveredContext);
+  return useIsActive() && visible && !covered;
+}
+
 interface FrameProps extends ScreenProps {
   title: ReactNode;
   /** Buttons at the end of the header. */
   actions?: ReactNode;
+  /** The app's own buttons. They stay when the session has ended, since one may lead to the sign-in. */
+  appActions?: ReactNode;
   children: ReactNode;
 }
 
@@ -44,6 +54,7 @@ export function Screen({
   header = true,
   title,
   actions,
+  appActions,
   children,
 }: FrameProps): ReactNode {
   const strings = useStrings();
@@ -100,12 +111,15 @@ export function Screen({
                     <View style={[layout.fill, !onBack && styles.indented]}>
                       {!hidden && <Title>{title}</Title>}
                     </View>
+                    {appActions}
                     {!hidden && actions}
                   </View>
                 )}
                 {focused && <ConnectionBanner />}
                 {focused && <ErrorBanner />}
-                {!hidden && children}
+                <CoveredContext value={covered}>
+                  {!hidden && children}
+                </CoveredContext>
               </View>
               {covered && (
                 <View
