@@ -1,6 +1,7 @@
 export * from "./adapters.js";
 export { useColors } from "./config.js";
 export { useNotificationTaps } from "./device/push.js";
+export { useSignOut } from "./device/sign-out.js";
 export { ChatScreen, Messenger, type MessengerProps } from "./messenger.js";
 export { ChatProvider, type ChatProviderProps } from "./provider.js";
 export type { Navigate, Route, ScreenProps } from "./route.js";

@@ -27,6 +27,7 @@ import {
 } from "./device/foreground.js";
 import { useReconnect } from "./device/network.js";
 import { useBadge, usePushToken } from "./device/push.js";
+import { useForgetOnSignOut } from "./device/sign-out.js";
 import { phoneEn, phoneZh, type PhoneStrings } from "./strings.js";
 import { Direction } from "./ui/direction.js";
 import { layout } from "./ui/layout.js";
@@ -106,6 +107,7 @@ function Root({
   dir = I18nManager.isRTL ? "rtl" : "ltr",
   mediaUrl,
   keyboardProvider = true,
+  onError,
   children,
 }: ChatProviderProps & { adapters: Adapters }): ReactNode {
   const kit = useKit();
@@ -139,6 +141,7 @@ function Root({
   useReportForeground();
   useReconnect(adapters.network);
   useBadge(adapters.push);
+  useForgetOnSignOut(adapters.push, onError);
   const pushDenied = usePushToken(adapters.push);
   const content = (
     <Direction dir={dir} style={layout.fill}>

@@ -57,13 +57,15 @@ export function usePushToken(push?: PushAdapter): boolean {
 
 /** Keeps the app's badge at the unread messages of the chats that are not muted, as "UnreadUnmuted" does in a push. */
 export function useBadge(push?: PushAdapter): void {
-  const { chats, report } = useSession();
+  const { client, chats, report } = useSession();
   // A push may have changed the badge while the app was away.
   const foreground = useIsForeground();
   useEffect(() => {
     if (!push) return;
     let shown: bigint | undefined;
     const update = () => {
+      // After a sign-out, the count must not return.
+      if (client.error) return;
       const count = chats.totals?.loud;
       // A stored count is older than that of the last push.
       if (count === undefined || count === shown || !chats.current) return;
@@ -72,7 +74,7 @@ export function useBadge(push?: PushAdapter): void {
     };
     update();
     return chats.subscribe(update);
-  }, [push, chats, report, foreground]);
+  }, [push, client, chats, report, foreground]);
 }
 
 /** Opens the chat of a notification that the user taps. Its payload must have `conversation`. `Messenger` calls this itself. */

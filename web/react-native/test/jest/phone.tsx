@@ -180,7 +180,7 @@ export class Phone {
     });
   }
 
-  setState(state: "active" | "background"): void {
+  setState(state: "active" | "inactive" | "background"): void {
     AppState.currentState = state;
     act(() => void this.#events.emit("state", state));
   }

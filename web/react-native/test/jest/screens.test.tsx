@@ -1,5 +1,10 @@
 import { Role, type Client, type Conversation } from "@quorate/client";
-import { ConversationScreen, ProfileScreen } from "@quorate/react-native";
+import {
+  ConversationScreen,
+  Messenger,
+  ProfileScreen,
+  useSignOut,
+} from "@quorate/react-native";
 import { defineMessageType, useClient, zh } from "@quorate/react/headless";
 import { act, fireEvent, screen, waitFor } from "@testing-library/react-native";
 import { execFileSync } from "node:child_process";
@@ -534,6 +539,83 @@ describe("the phone", () => {
     quorate(["push", "drop", "webhook", "--yes"]);
     service.close().closeAllConnections();
   });
+
+  test("reads nothing under a sheet or the notification centre", async () => {
+    // A second chat stays uncovered. Once that has been read, the first would have been too.
+    const pair = await bob.openDirectChat(ann.user);
+    await pair.send("a witness");
+    await tea.send("first");
+    const unreadInPair = async () =>
+      (await ann.call("listChats", { conversations: [pair.id] })).chats[0]!
+        .unread;
+    await phone.start(
+      {},
+      <>
+        <ConversationScreen conversation={tea.id} />
+        <ConversationScreen conversation={pair.id} />
+      </>,
+    );
+    await becomes(unread, 0);
+    await hold("first");
+    await tea.send("under the sheet");
+    const hidden = { includeHiddenElements: true };
+    await screen.findByText("under the sheet", hidden);
+    await pair.send("beside it");
+    await screen.findByText("beside it", hidden);
+    await becomes(unreadInPair, 0n);
+    expect(await unread()).toBe(1);
+
+    phone.setState("inactive");
+    await press("Close");
+    const inPair = (await screen.findAllByLabelText("Message"))[1]!;
+    fireEvent.changeText(inPair, "a later request");
+    await press("Send");
+    await becomes(async () => (await textsIn(bob, pair.id)).length, 3);
+    expect(await unread()).toBe(1);
+    phone.setState("active");
+    await becomes(unread, 0);
+  });
+
+  test.each(["here", "on another device"])(
+    "keeps nothing of a user who signs it out %s",
+    async (where) => {
+      let signOut = () => Promise.resolve();
+      const Spy = () => void (signOut = useSignOut());
+      await tea.send("a secret");
+      await phone.start(
+        {},
+        <>
+          <Spy />
+          <Messenger actions={<Text>Leave</Text>} />
+        </>,
+      );
+      await phone.stores("a secret");
+      await becomes(() => phone.badge, 1);
+      phone.notifications = [{ conversation: tea.id }, { order: "shipped" }];
+      const left = () => [
+        [...phone.disk.keys()],
+        phone.badge,
+        phone.notifications,
+      ];
+      const nothing = [["quorate-device"], 0, [{ order: "shipped" }]];
+      if (where === "here") {
+        await signOut();
+        expect(left()).toEqual(nothing);
+      } else {
+        await ann.signOut({ device: phone.disk.get("quorate-device")! });
+        await becomes(left, nothing);
+        await loses("Tea");
+        await sees("Leave");
+      }
+      phone.setState("background");
+      screen.unmount();
+      const devices = await ann.devices();
+      expect(devices.map(({ platform }) => platform)).not.toContain(
+        Platform.OS,
+      );
+      expect(left()).toEqual(nothing);
+    },
+  );
 
   test("explains denied permissions, and notices a later consent", async () => {
     phone.denied.add("notifications").add("camera");
