@@ -1,4 +1,5 @@
 import * as Notifications from "expo-notifications";
+import { Platform } from "react-native";
 import {
   PermissionError,
   type PushAdapter,
@@ -60,7 +61,11 @@ export function createPush({
         Notifications.addNotificationResponseReceivedListener(take);
       return () => subscription.remove();
     },
-    setBadge: Notifications.setBadgeCountAsync,
+    async setBadge(count) {
+      // On Android, Expo clears the badge by removing every notification, also the app's own.
+      if (count > 0 || Platform.OS !== "android")
+        await Notifications.setBadgeCountAsync(count);
+    },
     async dismiss(matches) {
       for (const one of await Notifications.getPresentedNotificationsAsync())
         if (matches(payloadOf(one)))

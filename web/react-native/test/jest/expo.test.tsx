@@ -84,6 +84,7 @@ jest.mock("expo-notifications", () => ({
   getLastNotificationResponse: jest.fn(),
   clearLastNotificationResponse: jest.fn(),
   addNotificationResponseReceivedListener: jest.fn(),
+  setBadgeCountAsync: jest.fn(),
 }));
 jest.mock("expo-network", () => ({
   addNetworkStateListener: () => ({ remove() {} }),
@@ -241,4 +242,12 @@ describe("the example", () => {
     render(<App />);
     await labelled("New chat");
   });
+});
+
+test("clearing the badge leaves the app's own notifications on Android", async () => {
+  const set = jest.mocked(Notifications.setBadgeCountAsync).mockClear();
+  const push = createPush();
+  await push.setBadge(2);
+  await push.setBadge(0);
+  expect(set.mock.calls).toEqual(Platform.OS === "ios" ? [[2], [0]] : [[2]]);
 });
