@@ -19,6 +19,7 @@ func (r *scheduledImport) fields(f *fieldCodec) {
 	f.values(&r.From, &r.ID, &r.Body, &r.ContentType, &r.Custom, &r.Thread, &r.ReplyTo, &r.Quote, &r.Push, &r.Lifetime)
 	idField(f, &r.ClientID)
 	idField(f, &r.Platform)
+	f.values(&r.SenderName, &r.SenderAvatar)
 	f.times(&r.Due)
 	listField(f, &r.Mentions)
 	listField(f, &r.Targets)
@@ -99,6 +100,7 @@ func (r *scheduledImport) write(x *recordImport, _ recordKey) RecordOutcome {
 func (r *scheduledImport) send(c *conversation) *SendMessage {
 	more := &SendMore{Carried: Carried{
 		ClientID: r.ClientID, Custom: r.Custom, ReplyTo: r.ReplyTo, Quote: r.Quote, Platform: r.Platform, Thread: r.Thread, Lifetime: r.Lifetime,
+		Face: Face{Name: r.SenderName, Avatar: r.SenderAvatar},
 	}}
 	for _, option := range scheduledOptions {
 		if slices.Contains(r.Options, option.name) {

@@ -17,12 +17,12 @@ type InviteLink struct {
 // Invitation lets one user join a conversation.
 type Invitation struct {
 	InConversation
-	User     wire.UserID `json:"user" history:"key"`         // The id of the invited user.
-	By       wire.UserID `json:"by,omitempty"`               // Who invited them. Without it, the inviter is the app.
-	Text     string      `json:"text,omitempty"`             // A greeting.
-	Created  Time        `json:"created,omitempty"`          // When it was sent.
-	Expires  Time        `json:"expires" history:"required"` // When it ends.
-	Declined Time        `json:"declined,omitempty"`         // When the user declined it.
+	User     wire.UserID `json:"user" history:"key"`                   // The id of the invited user.
+	By       wire.UserID `json:"by,omitempty"`                         // Who invited them. Without it, the inviter is the app.
+	Text     string      `json:"text,omitempty"`                       // A greeting.
+	Created  Time        `json:"created,omitempty"`                    // When it was sent.
+	Expires  Time        `json:"expires,omitempty" history:"required"` // When it ends.
+	Declined Time        `json:"declined,omitempty"`                   // When the user declined it.
 	Deletion
 }
 
