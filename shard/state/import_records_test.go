@@ -161,7 +161,7 @@ func (s *recordScenario) expect(id wire.ConversationID, user wire.UserID, want s
 }
 
 func showImported(m *Message) string {
-	shown := strings.Split(wire.ReadableText(m.ContentType, m.Body), "\n")[0] + map[bool]string{true: "(recalled)"}[m.Recalled] + map[bool]string{true: "!"}[m.Is(TraitPinned)]
+	shown := strings.Split(wire.ReadableText("", m.Body), "\n")[0] + map[bool]string{true: "(recalled)"}[m.Recalled] + map[bool]string{true: "!"}[m.Is(TraitPinned)]
 	if m.More == nil {
 		return shown
 	}
