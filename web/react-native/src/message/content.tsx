@@ -1,5 +1,6 @@
 import type { Message, Unsent } from "@quorate/client";
 import {
+  MessageBoundary,
   callSummary,
   contentOf,
   isMarkdown,
@@ -7,8 +8,9 @@ import {
   sourceOf,
   useOutbox,
   useUser,
+  type TypedContent,
 } from "@quorate/react/internal";
-import { useCallback, type ReactNode } from "react";
+import { Suspense, useCallback, type ReactNode } from "react";
 import { StyleSheet, View } from "react-native";
 import { useConfig } from "../config.js";
 import { Text } from "../ui/text.js";
@@ -61,15 +63,7 @@ function Elements({
   const tile = pictured.filter(Boolean).length > 1;
   const views = parts.map(({ element, typed }, i) => {
     if (files[i]) return <Outgoing key={i} unsent={unsent!} {...{ i, tile }} />;
-    if (typed?.type.View)
-      return (
-        <typed.type.View
-          key={i}
-          data={typed.data}
-          {...{ conversation, message }}
-        />
-      );
-    if (typed) return <Text key={i}>{typed.summary}</Text>;
+    if (typed) return <Typed key={i} {...{ conversation, message, typed }} />;
     if (element.what.case === "text")
       return (
         <MessageText key={i} message={message} text={element.what.value} />
@@ -84,6 +78,24 @@ function Elements({
       <View style={styles.album}>{views.filter((_, i) => pictured[i])}</View>
       {views.filter((_, i) => !pictured[i])}
     </>
+  );
+}
+
+/** An element of one of the app's message types. While its view loads, or if it throws, the summary stands in. */
+function Typed({
+  typed: { type, data, summary },
+  ...props
+}: Pick<ContentProps, "conversation" | "message"> & {
+  typed: TypedContent;
+}): ReactNode {
+  const plain = <Text>{summary}</Text>;
+  if (!type.View) return plain;
+  return (
+    <MessageBoundary version={data} fallback={plain}>
+      <Suspense fallback={plain}>
+        <type.View {...props} data={data} />
+      </Suspense>
+    </MessageBoundary>
   );
 }
 

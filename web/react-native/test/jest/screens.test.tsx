@@ -12,6 +12,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
+import { lazy } from "react";
 import {
   AccessibilityInfo,
   BackHandler,
@@ -322,6 +323,36 @@ describe("a conversation", () => {
     await tap("Retry");
     await becomes(() => textsIn(bob, pair.id), ["go away", "but why"]);
     await loses(/^Not sent/);
+  });
+
+  test("shows the summary if a message type's view throws or still loads", async () => {
+    const summary = (item: string) => `Order: ${item}`;
+    const broken = defineMessageType({
+      type: "broken",
+      parse: String,
+      summary,
+      View() {
+        throw new Error("a bug in the app");
+      },
+    });
+    const slow = defineMessageType({
+      type: "slow",
+      parse: String,
+      summary,
+      View: lazy(() => new Promise<never>(() => {})),
+    });
+    // React logs the error that it has caught.
+    const logged = jest.spyOn(console, "error").mockImplementation(() => {});
+    await tea.send(broken.draft("teapot"));
+    await tea.send(slow.draft("cup"));
+    await tea.send("Thanks");
+    await phone.start({ messageTypes: [broken, slow] });
+    await tap("Tea");
+    await sees("Order: teapot");
+    await sees("Order: cup");
+    expect(logged.mock.calls.flat()).toContainEqual(
+      new Error("a bug in the app"),
+    );
   });
 
   test("with 5,000 messages reads one page, mounts few rows, and renders only what changes", async () => {
