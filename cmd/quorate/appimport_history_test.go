@@ -150,6 +150,19 @@ func TestImportHistory(t *testing.T) {
 	expectImport(t, "erase.jsonl --dry-run", exitDone, "1 user would be erased")
 	expectImport(t, "erase.jsonl", exitDone, "1 user was erased")
 	expectImport(t, "later.jsonl", exitDone, "message: it is left out, because its user was erased")
+
+	saveLines(t, "chat.jsonl", `{'type':'conversation','id':'dm2','kind':'direct','users':['ann','cat']}`,
+		`{'type':'message','conversation':'dm2','id':1,'from':'cat','time':'2025-03-02T09:00:00Z','text':'Secret'}`)
+	saveLines(t, "delete.jsonl", `{'type':'conversation','id':'dm2','deleted':true}`)
+	expectImport(t, "chat.jsonl", exitDone, "message 1 1 0")
+	expectImport(t, "delete.jsonl", exitDone, "conversation 1 0 0 0 1")
+	if got := callAs(t, p, "ann", "open_pair", jsonFields{"user": "cat"}); json.Unmarshal([]byte(got), &pair) != nil {
+		t.Fatal(got)
+	}
+	callAs(t, p, "ann", "send_message", jsonFields{"conversation": pair.ID, "text": "Again"})
+	if got := callAs(t, p, "cat", "history", jsonFields{"conversation": pair.ID}); strings.Contains(got, "Secret") || !strings.Contains(got, "Again") {
+		t.Errorf("the reopened direct chat has %s", got)
+	}
 }
 
 func TestImportRefusesFlagsAndArchives(t *testing.T) {

@@ -118,6 +118,12 @@ func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Res
 	if outboxFull(t, &conversation{scope: t.Scope}, users) {
 		return nil, kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
+	// An import's deletion keeps the history for an undo. It must not appear in the new chat.
+	if conv.isRetracted(t) {
+		if r := conv.purge(t); r != kernel.None {
+			return nil, kernel.Refuse(r, "too much waits to be told to the members")
+		}
+	}
 	if conv.live(t.Stamp) == kernel.None {
 		conv.update(t)
 	} else {
