@@ -134,7 +134,7 @@ func TestProviderRotationAndOutage(t *testing.T) {
 		provider.Publish(key)
 		time.Sleep(5*time.Minute + 30*time.Second)
 		c.awaitEnd(stale)
-		provider.Requests.Store(0) // that client's last attempts have caused fetches of their own
+		provider.Requests.Store(0)  // that client's last attempts have caused fetches of their own
 		time.Sleep(5 * time.Minute) // virtual time
 		if got := provider.Requests.Load(); got != 2 {
 			t.Errorf("%d requests in five minutes, want the discovery document and the keys", got)
