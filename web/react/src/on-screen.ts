@@ -17,12 +17,14 @@ function isOpaque(element: Element): boolean {
   return +alpha * +opacity >= minCoverOpacity;
 }
 
-/** Reports whether something opaque of the page around the kit lies over the middle of a box. */
+/** Reports whether something opaque lies over the middle of a box. */
 function isCovered(element: Element, box: DOMRectReadOnly): boolean {
   const root = element.closest(".qr-root") ?? element;
   const scope = element.getRootNode() as Document | ShadowRoot;
   const point = [box.x + box.width / 2, box.y + box.height / 2] as const;
-  if (root.contains(scope.elementFromPoint(...point))) return false; // the usual case, and cheaper
+  const top = scope.elementFromPoint(...point);
+  // The usual case, and cheaper. Of the kit's own dialogs, only the gallery hides the messages.
+  if (top && root.contains(top)) return !!top.closest(".yarl__portal");
   for (const one of scope.elementsFromPoint(...point)) {
     if (
       root.contains(one) ||

@@ -308,6 +308,46 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     await shows(page, ".qr-at").toEqual([]);
   });
 
+  test("an unsent message offers no edit, and a forward asks for no receipts, if those are off", async () => {
+    const [ann, bob] = await stage.group();
+    await bob.send("Tea?");
+    const page = await stage.show(ann, {
+      custom: { features: { edit: false, receipts: false } },
+    });
+    await page.locator(".qr-bubble").click({ button: "right" });
+    await page
+      .getByRole("dialog")
+      .getByText("Forward", { exact: true })
+      .click();
+    await page.getByRole("dialog").getByRole("checkbox").first().check();
+    await page.getByRole("dialog").locator(".qr-primary").click();
+    await shows(page, stored).toEqual(["Tea?", "Tea?"]);
+    const { messages } = await ann.call("history", {});
+    expect(messages.map((one) => one.asksReceipts)).toEqual([false, false]);
+    await shows(page, "dialog[open]").toEqual([]);
+
+    await offline(true);
+    await page.getByRole("textbox", { name: "Message" }).fill("Later");
+    await button("Send").click();
+    await button("Discard").waitFor();
+    expect(await button("Edit").count()).toBe(0);
+    await button("Discard").click();
+  });
+
+  test("only the time of a scheduled message of the app's type can be changed", async () => {
+    const [ann] = await stage.group();
+    await ann.schedule(
+      custom('{"id":7}', "Order 7"),
+      new Date(Date.now() + 9e8),
+    );
+    const page = await stage.show(ann, { custom: {} });
+    await button("1 scheduled message").click();
+    await button("Change").click();
+    await button("Save").waitFor();
+    expect(await page.locator("dialog textarea").count()).toBe(0);
+    await page.keyboard.press("Escape");
+  });
+
   test("a private chat with an official account has its name, a menu, and no polls or threads", async () => {
     const ann = await stage.user("Ann");
     await stage.api("create_conversation", {

@@ -404,6 +404,21 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
       )
       .toEqual([name]);
 
+  test("a message that arrives under the gallery stays unread", async () => {
+    const [ann, bob] = await stage.group();
+    await sendFiles(ann, "", [await draw("a.jpg", 400, 300)]);
+    const page = await stage.show(ann);
+    await button("a.jpg").click();
+    await showing("a.jpg");
+    await bob.send("Psst");
+    const unread = async () =>
+      (await ann.client.call("listChats", {})).chats[0]!.unread;
+    await shows(page, ".qr-badge").toEqual(["1"]);
+    expect(await unread()).toBe(1n);
+    await page.keyboard.press("Escape");
+    await expect.poll(unread).toBe(0n);
+  });
+
   test("faults 10 and 14: the gallery browses the chat's photos, zooms and downloads, and Back closes only it", async () => {
     const [ann] = await stage.group();
     const photo = await draw("a.jpg", 1600, 1200);

@@ -12,6 +12,7 @@ import { useDraft } from "../hooks/composer.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { sourceOf } from "../hooks/text.js";
+import { useIsTyped } from "../hooks/typed.js";
 import type { ComposerDialogProps } from "./props.js";
 import { useRequestState } from "./request-state.js";
 import { ScheduleForm } from "./schedule-form.js";
@@ -64,6 +65,7 @@ function Row({
   const { strings, formats } = kit;
   const { drafts } = useSession();
   const maySpeak = useRights(conversation).may("speak");
+  const isTyped = useIsTyped();
   const { ready, run, problem } = useRequestState();
   const [confirming, setConfirming] = useState(false);
   const { sendMillis, failure } = one;
@@ -96,18 +98,20 @@ function Row({
           }
           onCancel={() => setText()}
         >
-          {!message.poll && (original || files.length > 0) && (
-            <label className="qr-field">
-              <span>{strings.message}</span>
-              <textarea
-                rows={3}
-                dir="auto"
-                autoFocus
-                value={edit.text}
-                onChange={({ target }) => setText(target.value)}
-              />
-            </label>
-          )}
+          {!message.poll &&
+            !isTyped(message) &&
+            (original || files.length > 0) && (
+              <label className="qr-field">
+                <span>{strings.message}</span>
+                <textarea
+                  rows={3}
+                  dir="auto"
+                  autoFocus
+                  value={edit.text}
+                  onChange={({ target }) => setText(target.value)}
+                />
+              </label>
+            )}
         </ScheduleForm>
       </li>
     );

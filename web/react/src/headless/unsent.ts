@@ -5,6 +5,7 @@ import {
   type Message,
   type Unsent,
 } from "@quorate/client";
+import { useFeatures } from "../hooks/features.js";
 import { sourceOf } from "../hooks/text.js";
 import { useSession } from "../hooks/provider.js";
 import { useIsTyped } from "../hooks/typed.js";
@@ -62,8 +63,10 @@ export function useEditUnsent(unsent: Unsent): (() => void) | undefined {
   const { user, drafts } = useSession();
   const isTyped = useIsTyped();
   const { conversation, draft, files } = unsent;
+  const { edit } = useFeatures(conversation);
   const text = sourceOf(draft) ?? "";
-  if (draft.poll || isTyped(draft) || !(text || files)) return undefined;
+  if (!edit || draft.poll || isTyped(draft) || !(text || files))
+    return undefined;
   return () =>
     drafts.update(conversation, draft.thread ?? "", {
       edit: { message: draftMessage(unsent, user), text },

@@ -4,7 +4,8 @@ import {
   type Client,
   type Message,
 } from "@quorate/client";
-import { useRef, useState } from "react";
+import { useContext, useRef, useState } from "react";
+import { FeatureContext, featuresOf } from "../features.js";
 import { useSession } from "../provider.js";
 import { allowsReceipts } from "../unsent.js";
 
@@ -52,6 +53,7 @@ const chatsAtOnce = 2;
 /** Returns the actions that forward messages from a conversation. */
 export function useForward(conversation: string): Forwarding {
   const { client, forwards } = useSession();
+  const choice = useContext(FeatureContext);
   const [progress, setProgress] = useState<ForwardProgress>();
   const running = useRef<AbortController>(null);
   const run = async (steps: readonly ForwardStep[]) => {
@@ -70,7 +72,10 @@ export function useForward(conversation: string): Forwarding {
         const askReceipts = await client
           .conversation(to)
           .info({ signal })
-          .then(allowsReceipts, () => false); // the send reports what is wrong
+          .then(
+            (info) => allowsReceipts(info) && featuresOf(choice, info).receipts,
+            () => false, // the send reports what is wrong
+          );
         for (const step of steps) {
           if (step.to !== to || signal.aborted) continue;
           try {
