@@ -3817,7 +3817,7 @@ track:n,audio:s}=this.#t;this.#t=void 0,s.removeAttribute("src"),s.load(),this.#
 {track:e,audio:s,hidden:!1};let r=()=>this.#t?.audio===s,o=(u,l)=>s.addEventListener(u,()=>r()&&l()),i=-1,a=async()=>{let{position:u,playing:l}=this.progress(n),c=u<i+1;i=u;let d=c?void 0:await e.renew?.().
 catch(()=>"");if(r()){if(!d)return this.stop({failed:e.src});s.src=d,s.currentTime=u,l&&xm(s)}};o("play",()=>{y2(s),this.#s(n,{playing:!0,failed:void 0})}),o("pause",()=>s.error||this.#s(n,{playing:!1})),
 o("ended",()=>this.stop({position:0})),o("error",()=>{a()}),o("timeupdate",()=>s.readyState&&this.#s(n,{position:s.currentTime})),o("durationchange",()=>Number.isFinite(s.duration)&&this.#s(n,{seconds:s.
-duration})),this.#s(n,{})}#s(e,n){let s=[...this.#e.get()].filter(([r])=>r!==e);this.#e.set(new Map(s.slice(-b2)).set(e,{...this.progress(e),...n}))}};function xm(t){t.play().catch(()=>{})}var hr=w(S(),1);var is=w(F(),1),Di=()=>import("./screens-WWPWZIN3.js");function kD(t){return uu(async()=>(await Di())[t])}var w2=2e3;function TD(){let t=Rt().status==="connected";(0,hr.useEffect)(()=>{let{connection:e}=navigator;
+duration})),this.#s(n,{})}#s(e,n){let s=[...this.#e.get()].filter(([r])=>r!==e);this.#e.set(new Map(s.slice(-b2)).set(e,{...this.progress(e),...n}))}};function xm(t){t.play().catch(()=>{})}var hr=w(S(),1);var is=w(F(),1),Di=()=>import("./screens-4YZ55KIG.js");function kD(t){return uu(async()=>(await Di())[t])}var w2=2e3;function TD(){let t=Rt().status==="connected";(0,hr.useEffect)(()=>{let{connection:e}=navigator;
 if(!t||e?.saveData||!cn())return;let n=()=>Di().then(()=>import("./emoji-search-SUOUWNJI.js")).catch(()=>{}),s=setTimeout(()=>{n()},w2);return()=>clearTimeout(s)},[t])}function uu(t,e){let n;return function(r){
 let o=ne(),[{Component:i,failed:a},u]=(0,hr.useState)({Component:n});if((0,hr.useEffect)(()=>{i||a||t().then(d=>u({Component:n=d}),()=>u({failed:!0}))},[i,a]),i)return(0,is.jsx)(ft,{children:(0,is.jsx)(
 i,{...r})});if(e)return(0,is.jsx)(e,{...r});if(!a)return null;let l=(0,is.jsx)(Ja,{text:o.cannotLoad,onRetry:()=>u({})}),{onClose:c}=r;return c?(0,is.jsx)(Ti,{label:o.unavailable,onClose:c,children:l}):
@@ -3828,15 +3828,15 @@ e.destination),l.start();let c=()=>{e.resume().catch(()=>{})};return addEventLis
 if(!t)return;let s="",r,o,i=()=>{document.title===r&&(document.title=s),r=void 0},a=()=>{if(r!==void 0||!tu())return i();s=document.title,document.title=`\u{1F4DE} ${t}`,r=document.title},u=()=>{a(),o?.
 close(),o=tu()?lm(t,{body:e,tag:n,requireInteraction:!0}):void 0};u();let l=setInterval(a,k2),c=um(u);return()=>{c(),clearInterval(l),i(),o?.close()}},[t,e,n])}export{Qp as a,I as b,ge as c,Me as d,ue as e,Re as f,y as g,be as h,q as i,K as j,Yt as k,qs as l,K1 as m,J1 as n,Q1 as o,d0 as p,z0 as q,ze as r,Ce as s,at as t,te as u,Hs as v,xt as w,$ as x,Vs as y,
 gd as z,No as A,Ie as B,dd as C,Nd as D,Db as E,Vn as F,Fb as G,va as H,Io as I,Qt as J,Bb as K,PR as L,wa as M,Kb as N,x as O,Y as P,Jb as Q,ut as R,Ct as S,Ke as T,Kd as U,YR as V,Ma as W,rv as X,Sa as Y,
-ov as Z,iv as _,Qs as $,uv as aa,Qd as ba,lt as ca,Xd as da,nf as ea,dN as fa,hv as ga,of as ha,er as ia,Qe as ja,lf as ka,YN as la,cf as ma,Je as na,Tt as oa,af as pa,hI as qa,Rt as ra,WI as sa,Pv as ta,
-Fv as ua,ee as va,PI as wa,qv as xa,Uv as ya,Gv as za,Nt as Aa,nr as Ba,DI as Ca,Oa as Da,Tf as Ea,Pf as Fa,jv as Ga,Iq as Ha,It as Ia,Aq as Ja,Lq as Ka,Da as La,Oq as Ma,fi as Na,_q as Oa,Dq as Pa,Wv as Qa,
-Gq as Ra,Bq as Sa,Vq as Ta,Yq as Ua,zq as Va,Zq as Wa,oA as Xa,Xn as Ya,uA as Za,ce as _a,fA as $a,yA as ab,wA as bb,xA as cb,Yv as db,Fa as eb,qf as fb,_A as gb,DA as hb,HA as ib,WA as jb,_f as kb,aL as lb,
-uL as mb,lL as nb,mL as ob,gi as pb,hL as qb,sy as rb,ML as sb,SL as tb,CL as ub,NL as vb,IL as wb,DL as xb,FL as yb,$L as zb,UL as Ab,VL as Bb,OD as Cb,uy as Db,QL as Eb,or as Fb,ar as Gb,IO as Hb,ur as Ib,
-AO as Jb,fp as Kb,bm as Lb,pp as Mb,i_ as Nb,dt as Ob,ne as Pb,f_ as Qb,My as Rb,wp as Sb,Sy as Tb,Cy as Ub,Ey as Vb,Ua as Wb,xp as Xb,Ga as Yb,Ba as Zb,Sp as _b,ja as $b,Py as ac,Ha as bc,Ny as cc,j_ as dc,
-Va as ec,H_ as fc,Ay as gc,un as hc,kp as ic,ki as jc,ft as kc,Rp as lc,X_ as mc,je as nc,Ka as oc,cn as pc,$y as qc,Up as rc,Gp as sc,Bp as tc,b3 as uc,Uy as vc,w3 as wc,Ei as xc,x3 as yc,Ti as zc,A3 as Ac,
-Qa as Bc,L3 as Cc,D3 as Dc,By as Ec,$3 as Fc,am as Gc,X3 as Hc,tu as Ic,um as Jc,lm as Kc,E2 as Lc,$D as Mc,UD as Nc,a4 as Oc,c4 as Pc,f4 as Qc,i2 as Rc,M4 as Sc,T4 as Tc,q4 as Uc,A4 as Vc,_4 as Wc,D4 as Xc,
-F4 as Yc,f2 as Zc,vm as _c,p2 as $c,j4 as ad,H4 as bd,m2 as cd,z4 as dd,h2 as ed,J4 as fd,Q4 as gd,nD as hd,ou as id,lD as jd,cD as kd,hD as ld,gD as md,bD as nd,y2 as od,wm as pd,Di as qd,kD as rd,TD as sd,
-uu as td,x2 as ud,qD as vd};
+ov as Z,iv as _,Qs as $,uv as aa,Qd as ba,lt as ca,Xd as da,nf as ea,dN as fa,hv as ga,of as ha,er as ia,Qe as ja,lf as ka,YN as la,cf as ma,Je as na,bv as oa,Aa as pa,Tt as qa,af as ra,hI as sa,Rt as ta,
+WI as ua,Pv as va,Fv as wa,ee as xa,PI as ya,qv as za,Uv as Aa,Gv as Ba,Nt as Ca,nr as Da,DI as Ea,Oa as Fa,Tf as Ga,Pf as Ha,jv as Ia,Iq as Ja,It as Ka,Aq as La,Lq as Ma,Da as Na,Oq as Oa,fi as Pa,_q as Qa,
+Dq as Ra,Wv as Sa,Gq as Ta,Bq as Ua,Vq as Va,Yq as Wa,zq as Xa,Zq as Ya,oA as Za,Xn as _a,uA as $a,ce as ab,fA as bb,yA as cb,wA as db,xA as eb,Yv as fb,Fa as gb,qf as hb,_A as ib,DA as jb,HA as kb,WA as lb,
+_f as mb,aL as nb,uL as ob,lL as pb,mL as qb,gi as rb,hL as sb,sy as tb,ML as ub,SL as vb,CL as wb,NL as xb,IL as yb,DL as zb,FL as Ab,$L as Bb,UL as Cb,VL as Db,OD as Eb,uy as Fb,QL as Gb,or as Hb,ar as Ib,
+IO as Jb,ur as Kb,AO as Lb,fp as Mb,bm as Nb,pp as Ob,i_ as Pb,dt as Qb,ne as Rb,f_ as Sb,My as Tb,wp as Ub,Sy as Vb,Cy as Wb,Ey as Xb,Ua as Yb,xp as Zb,Ga as _b,Ba as $b,Sp as ac,ja as bc,Py as cc,Ha as dc,
+Ny as ec,j_ as fc,Va as gc,H_ as hc,Ay as ic,un as jc,kp as kc,ki as lc,ft as mc,Rp as nc,X_ as oc,je as pc,Ka as qc,cn as rc,$y as sc,Up as tc,Gp as uc,Bp as vc,b3 as wc,Uy as xc,w3 as yc,Ei as zc,x3 as Ac,
+Ti as Bc,A3 as Cc,Qa as Dc,L3 as Ec,D3 as Fc,By as Gc,$3 as Hc,am as Ic,X3 as Jc,tu as Kc,um as Lc,lm as Mc,E2 as Nc,$D as Oc,UD as Pc,a4 as Qc,c4 as Rc,f4 as Sc,i2 as Tc,M4 as Uc,T4 as Vc,q4 as Wc,A4 as Xc,
+_4 as Yc,D4 as Zc,F4 as _c,f2 as $c,vm as ad,p2 as bd,j4 as cd,H4 as dd,m2 as ed,z4 as fd,h2 as gd,J4 as hd,Q4 as id,nD as jd,ou as kd,lD as ld,cD as md,hD as nd,gD as od,bD as pd,y2 as qd,wm as rd,Di as sd,
+kD as td,TD as ud,uu as vd,x2 as wd,qD as xd};
 /*! Bundled license information:
 
 react-dom/cjs/react-dom.production.js:
