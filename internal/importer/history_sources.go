@@ -180,5 +180,17 @@ func (s *sources) folderOf(path string, fallback fs.FS) fs.FS {
 		return fallback
 	}
 	s.closers = append(s.closers, root)
-	return root.FS()
+	return attachmentsOnly{root.FS()}
+}
+
+// attachmentsOnly opens only what is in the folder "files". The user has named one file, and its records must not make
+// the import upload whatever lies beside it, as in a home directory.
+type attachmentsOnly struct{ folder fs.FS }
+
+// Open implements [fs.FS].
+func (a attachmentsOnly) Open(name string) (fs.File, error) {
+	if !strings.HasPrefix(name, "files/") {
+		return nil, errors.New(`beside a single file, attachments must be in the folder "files": move it there, or import the whole folder`)
+	}
+	return a.folder.Open(name)
 }

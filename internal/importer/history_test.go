@@ -393,8 +393,8 @@ func folderWithFiles(t *testing.T) (dir string, web *fileServer, client *downloa
 	client = download.New(download.Options{Allow: []string{server.URL}})
 	t.Cleanup(server.Close)
 	t.Cleanup(client.Close)
-	dir = historyFolder(t, directLine, messageLine("d", "m", 1, `'files':[{'path':'./img\\cat.png'},{'url':'`+server.URL+`/dog.png'}]`))
-	putFile(t, dir, "img/cat.png", "from the folder")
+	dir = historyFolder(t, directLine, messageLine("d", "m", 1, `'files':[{'path':'./files\\cat.png'},{'url':'`+server.URL+`/dog.png'}]`))
+	putFile(t, dir, "files/cat.png", "from the folder")
 	return dir, web, client
 }
 
