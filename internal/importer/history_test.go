@@ -509,3 +509,19 @@ func BenchmarkHistory(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*messages), "µs/message")
 }
+
+// Otherwise the shard would demote the former owner itself, and report that.
+func TestHistorySendsANewOwnerAfterTheFormerOne(t *testing.T) {
+	c := newRecordCluster()
+	c.must(t, Options{}, HistoryOptions{}, historyFolder(t, groupLine,
+		`{'type':'member','conversation':'g','user':'ann','role':'owner'}`,
+		`{'type':'member','conversation':'g','user':'bob','role':'manager'}`,
+		`{'type':'member','conversation':'g','user':'cat','deleted':true}`))
+	var users []wire.UserID
+	for _, r := range c.log[1:] {
+		users = append(users, r.(*format.Member).User)
+	}
+	if !slices.Equal(users, []wire.UserID{"bob", "cat", "ann"}) {
+		t.Errorf("the members are sent in the order %v", users)
+	}
+}

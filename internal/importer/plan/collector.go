@@ -232,6 +232,9 @@ func (c *collector) sort(from origin, order uint64, r format.Record) error {
 	if reaction, ok := r.(*format.Reaction); ok { // a message shows its emoji in the order of their first use
 		c.key = binary.BigEndian.AppendUint64(c.key, uint64(reaction.Time))
 	}
+	if member, ok := r.(*format.Member); ok { // a former owner gets their new role, or leaves, before the next one comes
+		c.key = bin.AppendBool(c.key, member.Role == "owner")
+	}
 	c.key, c.value = binary.BigEndian.AppendUint64(c.key, order), e.append(c.value[:0])
 	if err := c.sorter.Add(c.key, c.value); err != nil || !e.isMessage {
 		return err
