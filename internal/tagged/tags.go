@@ -49,3 +49,6 @@ const PeopleEventDetails Tag = 50
 
 // FileImported is state.File.imported, for the files of imported messages. Format level 23.
 const FileImported Tag = 65
+
+// EraseImported is state.Erase.Imported, for a user whom an import erases. Format level 23.
+const EraseImported Tag = 69

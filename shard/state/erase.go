@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"math"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -17,6 +18,7 @@ type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
 	Rows         []Row // without their values
+	Imported     bool  // see [Erasure.Imported]
 }
 
 func (*Erase) Kind() kernel.Kind { return kindErase }
@@ -24,11 +26,13 @@ func (*Erase) Kind() kernel.Kind { return kindErase }
 func (c *Erase) Subject() kernel.Subject { return subjectOfRows(c.Rows) }
 
 func (c *Erase) Append(b []byte) []byte {
-	return appendRows(bin.AppendString(bin.AppendString(b, c.User), c.Conversation), c.Rows)
+	b = appendRows(bin.AppendString(bin.AppendString(b, c.User), c.Conversation), c.Rows)
+	return appendTagged(b, tagged.EraseImported, c.Imported)
 }
 
 func (c *Erase) Decode(in *bin.Reader) {
 	*c = Erase{User: kernel.ReadID[wire.UserID](in), Conversation: kernel.ReadID[wire.ConversationID](in), Rows: readRows(in)}
+	c.Imported = readTagged[bool](in, tagged.EraseImported)
 }
 
 func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -36,32 +40,40 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
+	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation, Imported: c.Imported}
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		// Outbox rows are kept so that they can be delivered, because their recipients depend on them.
 		if r.Value = t.Get(r.Key); r.Value == nil || o.Outbox {
 			continue
 		}
-		if !e.Concerns(r.Key, r.Value) {
-			if t.AtLevel(11) && e.scrub(t, r) {
+		keepingMergeBase(t, &o, r.Value, func() {
+			if e.eraseRow(t, &o, r) {
 				result.Count++
 			}
-			continue
-		}
-		result.Count++
-		switch conv := (roster{t.conversation(conversationScope(o.App, o.Conversation)), t}); {
-		case e.User == "":
-			eraseConversationRow(conv, r.Key)
-		case o.User == e.User && !o.Timer:
-			eraseUser(t, userScope(o.App, o.User))
-		case e.owns(&o, r.Value):
-			eraseOwnedRow(conv, e.User, &o, r)
-		default:
-			e.anonymizeRow(conv, &o, r)
-		}
+		})
 	}
 	return result
+}
+
+// eraseRow deletes, anonymizes or scrubs a row. It reports false if the row does not match.
+func (e *Erasure) eraseRow(t *txn, o *RowOwner, r Row) bool {
+	if !e.Concerns(r.Key, r.Value) {
+		return t.AtLevel(11) && e.scrub(t, r)
+	}
+	switch conv := (roster{t.conversation(conversationScope(o.App, o.Conversation)), t}); {
+	case e.User == "":
+		eraseConversationRow(conv, r.Key)
+	case o.User == e.User && !o.Timer:
+		eraseUser(t, userScope(o.App, o.User))
+	case e.Imported && o.table == tableMember && !o.Timer && conv.mirrorsSource():
+		eraseImportedMember(conv, e.User)
+	case e.owns(o, r.Value):
+		eraseOwnedRow(conv, e.User, o, r)
+	default:
+		e.anonymizeRow(conv, o, r)
+	}
+	return true
 }
 
 // eraseConversationRow advances the erasure of a conversation by one step. The first step destroys the conversation.

@@ -262,7 +262,19 @@ func (r *conversationImport) key(x *recordImport) (recordKey, RecordOutcome) {
 	if x.conv == nil {
 		return recordKey{}, x.absent
 	}
+	if r.restoresErasedText(x) {
+		return recordKey{}, keptHere("its creator was erased, so it gets no name or properties from a record that names them")
+	}
 	return recordKey{number: recordConversation}, r.checkDetails(x)
+}
+
+// restoresErasedText reports whether the record is older than the erasure of its creator, and could bring back what
+// [anonymizeCreator] has deleted.
+func (r *conversationImport) restoresErasedText(x *recordImport) bool {
+	isBlank := func(d *conversationImport) bool {
+		return d.Name == "" && len(d.Properties)+len(d.PrivateProperties) == 0
+	}
+	return r.Creator == Erased && !isBlank(r) && isBlank(x.conv.details(x.r))
 }
 
 func (*conversationImport) current(x *recordImport, _ recordKey) mergeable {
@@ -285,7 +297,10 @@ func (r *conversationImport) write(x *recordImport, _ recordKey) RecordOutcome {
 
 func (r *conversationImport) setDetails(x *recordImport) {
 	c := x.conv
-	c.info.Name, c.info.Creator, c.info.Properties = r.Name, r.Creator, storedProperties(r.Properties)
+	c.info.Name, c.info.Properties = r.Name, storedProperties(r.Properties)
+	if r.Creator != unlessErased(c.info.Creator) { // an export leaves out an erased creator
+		c.info.Creator = r.Creator
+	}
 	if c.head.flags &^= headMuted; r.Muted {
 		c.head.flags |= headMuted
 	}

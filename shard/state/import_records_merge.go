@@ -219,15 +219,17 @@ func (x *recordImport) writeMarker(key *recordKey, m *recordMarker) {
 }
 
 // changeOther calls change, which alters the subject of another record as a side effect. That must not look like a change
-// made in this cluster, so the other record's marker follows, unless it was out of date before.
-func (x *recordImport) changeOther(other mergeable, key recordKey, change func()) {
+// made in this cluster, so the other record's marker follows, unless it was out of date before. It reports
+// whether the marker has followed.
+func (x *recordImport) changeOther(other mergeable, key recordKey, change func()) bool {
 	marker := x.loadMarker(&key)
 	follows := marker.Source != 0 && marker.Stored == x.digest(other.current(x, key))
 	if change(); !follows {
-		return
+		return false
 	}
 	if marker.Stored = x.digest(other.current(x, key)); marker.Stored == 0 {
 		marker.Source = deletedDigest
 	}
 	x.writeMarker(&key, &marker)
+	return true
 }

@@ -278,7 +278,7 @@ func (s *rowScenario) rows() (rows []Row) {
 func (s *rowScenario) erase(e Erasure) {
 	e.App = worldApp
 	for range 10 {
-		c := &Erase{User: e.User, Conversation: e.Conversation}
+		c := &Erase{User: e.User, Conversation: e.Conversation, Imported: e.Imported}
 		rows := s.rows()
 		view, err := s.shards[0].View()
 		if err != nil {

@@ -68,7 +68,7 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 			ownRows = state.KickRows
 		}
 	}
-	request := Sweep{Erasure: target, Thorough: cluster.KnowsRules(e.table())}
+	request := Sweep{Erasure: target, ByImport: target.Imported, Thorough: cluster.KnowsRules(e.table())}
 	proof.OldNodes = !request.Thorough
 	for more := true; more; {
 		sweeps, err := e.sweepUntilClean(ctx, request, &proof)

@@ -26,6 +26,9 @@ const rowsPerCommand = 250
 type Sweep struct {
 	state.Erasure
 	cluster.Life
+	// ByImport carries [state.Erasure.Imported], which is not part of the API's JSON.
+	ByImport bool `json:"by_import,omitempty"`
+
 	Read  int `json:"read"`  // number of the app's rows that were scanned
 	Found int `json:"found"` // number of rows that matched
 	// Index is the Raft log index up to which [Purger.Purge] truncates the shard's log, because old log entries still
@@ -80,6 +83,7 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if err != nil {
 		return s, errors.Join(err, view.Close())
 	}
+	s.Imported = s.ByImport
 	var batch rowBatch
 	flush := func() {
 		view.Fail(tasks.All(batch.commands, func(_ int, c *state.Erase) error {
