@@ -77,6 +77,7 @@ func (r *roundTrip) run() {
 	r.use(200)
 	r.move("changes", "full")
 	r.use(50)
+	r.addNamedPoll()
 	r.move("more-changes", "changes")
 	if summary := r.export(r.testCluster, "nothing", "more-changes"); len(summary.Records)+len(summary.Deleted) > 0 || summary.Files > 0 {
 		r.t.Errorf("nothing has changed, but the export has %+v", summary)
@@ -349,9 +350,17 @@ func eachDifference(path string, want, got any, report func(path string, want, g
 		for i := range wantList {
 			eachDifference(path, wantList[i], gotList[i], report)
 		}
+	case len(wantList) > 0 && len(gotList) > 0:
+		report(path, itemsOnlyIn(wantList, gotList), itemsOnlyIn(gotList, wantList))
 	default:
 		report(path, want, got)
 	}
+}
+
+func itemsOnlyIn(list, other []any) []any {
+	return slices.DeleteFunc(slices.Clone(list), func(item any) bool {
+		return slices.ContainsFunc(other, func(o any) bool { return reflect.DeepEqual(item, o) })
+	})
 }
 
 // readAll returns all pages of a read as one, without what may differ.

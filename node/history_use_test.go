@@ -186,9 +186,12 @@ func (a *usedApp) use(steps int) {
 	for range steps {
 		a.try(oneAtRandom(a, weighted))
 	}
-	for round := range 40 {
+	for round := range 80 {
 		for i, u := range randomUses {
 			if refusal, tried := a.refusals[i]; refusal != "" || !tried || u.weight == 0 && round == 0 {
+				if round == 40 {
+					a.allowEverything()
+				}
 				a.supply(u.on)
 				a.try(i)
 			}
@@ -198,6 +201,22 @@ func (a *usedApp) use(steps int) {
 		a.call(AppInfo{}, "", "stop_message", fmt.Sprintf(`{"conversation":%q,"id":%q}`, stream.conversation, stream.id))
 	}
 	a.after(40 * time.Second)
+}
+
+// allowEverything gives all groups the policies that some uses need, and that a seed may never choose.
+func (a *usedApp) allowEverything() {
+	for _, group := range a.pools["group"] {
+		for _, policy := range []string{`"join":"JOIN_APPROVAL"`, `"roles":{"scribe":{"permissions":["PERMISSION_PIN"]}}`} {
+			a.call(AppInfo{}, "", "set_policy", fmt.Sprintf(`{"conversation":%q,"policy":{%s}}`, group.conversation, policy))
+		}
+	}
+}
+
+// addNamedPoll adds a poll whose voters can be listed, because all of a seed's polls may be anonymous or gone.
+func (a *usedApp) addNamedPoll() {
+	a.call(AppInfo{}, "ann", "create_conversation", `{"id":"ballot","members":["bob"],"preset":"PRESET_WORK"}`)
+	_, answer := a.call(AppInfo{}, "ann", "send_message", `{"conversation":"ballot","poll":{"question":"Tea?","options":["yes","no"]}}`)
+	a.remember(&randomUse{makes: "poll"}, answer, madeThing{conversation: "ballot", maker: "ann"})
 }
 
 // supply tries to add something to a pool.

@@ -52,3 +52,6 @@ const FileImported Tag = 65
 
 // EraseImported is state.Erase.Imported, for a user whom an import erases. Format level 23.
 const EraseImported Tag = 69
+
+// InviteWithheld is state.Invite.withheld. Format level 23.
+const InviteWithheld Tag = 66

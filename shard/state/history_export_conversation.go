@@ -56,8 +56,11 @@ func historyOfMessage(x *historyRow) {
 		return
 	}
 	x.conv.loadStreamText(x.rows, m)
-	r := messageRecordOf(x.conv, m)
-	if r.Thread != "" && !x.hasPosition(m.More.ThreadSeq) {
+	r := messageRecordOf(x.rows, x.conv, m)
+	if r.Poll != nil && r.Poll.Anonymous {
+		*x.reads += int(m.More.Poll.Voters)
+	}
+	if m.Is(TraitThreadReply) && !x.hasPosition(m.More.ThreadSeq) {
 		r.Thread = ""
 	}
 	if r.ReplyTo != "" && !x.hasPosition(m.More.ReplySeq) {

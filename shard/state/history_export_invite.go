@@ -26,7 +26,7 @@ func historyOfInvitation(x *historyRow) {
 }
 
 func invitationRecordOf(in format.InConversation, user wire.UserID, i *Invite) *format.Invitation {
-	r := &format.Invitation{InConversation: in, User: user, By: i.By, Text: i.Text, Created: format.Time(i.Created), Expires: format.Time(i.Expires)}
+	r := &format.Invitation{InConversation: in, User: user, By: i.By, Text: i.Text, Created: format.Time(i.Created), Expires: format.Time(i.Expires), Withheld: i.withheld}
 	if i.Declined {
 		r.Declined = format.Time(max(i.declinedAt, i.Created)) // the time is unknown below format level 23
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -21,7 +22,7 @@ const (
 
 func (r *messageImport) fields(f *fieldCodec) {
 	f.flags(&r.Deleted, &r.Recalled, &r.Unread, &r.MentionAll, &r.LeanCloud, &r.Dropped, &r.Uncounted, &r.Unlisted, &r.Forwarded,
-		&r.Extensible, &r.AsksReceipts, &r.AsksDelivery)
+		&r.Extensible, &r.AsksReceipts, &r.AsksDelivery, &r.TargetsErased)
 	f.values(&r.ID, &r.From, &r.Seq, &r.Body, &r.ContentType, &r.CustomBytes, &r.Thread, &r.ReplyTo, &r.Quote, &r.Editor, &r.Audience, &r.Account)
 	f.values(&r.SenderName, &r.SenderAvatar, &r.SenderNickname, &r.SenderRole, &r.ClientID, &r.Platform, &r.Priority, &r.StreamEnd)
 	f.times(&r.Time, &r.Edited, &r.Disappears, &r.ValidUntil)
@@ -33,6 +34,10 @@ func (r *messageImport) fields(f *fieldCodec) {
 		f.values(&p.Question)
 		f.times(&p.Closes)
 		listField(f, &p.Options)
+	})
+	optionalField(f, &r.ErasedVotes, func(v *format.ErasedVotes) {
+		f.values(&v.Voters)
+		listField(f, &v.Counts)
 	})
 	optionalField(f, &r.Call, func(c *format.Call) {
 		f.values(&c.ID, &c.Data, &c.Video)
@@ -77,7 +82,7 @@ func (r *messageImport) check(x *recordImport) RecordOutcome {
 		return refused("its content has more than 160 KiB: split it into several messages")
 	case len(r.ContentType) > maxContentType:
 		return refused("its content type has more than 128 bytes")
-	case len(r.Targets) > wire.MaxTargets, len(r.Targets) > 0 && !x.conv.info.Policy.Members:
+	case len(r.Targets) > wire.MaxTargets, (len(r.Targets) > 0 || r.TargetsErased) && !x.conv.info.Policy.Members:
 		return refused("a message has at most 100 targets, and none in a room")
 	default:
 		return r.checkSpecial(x)
@@ -102,18 +107,16 @@ func (r *messageImport) checkSpecial(x *recordImport) RecordOutcome {
 
 // fill sets the content of a message that has its id and timestamp. It notes what it leaves out.
 func (r *messageImport) fill(x *recordImport, m *Message, outcome *RecordOutcome) {
+	m.From, m.Targets = r.From, r.targets()
 	if m.Deleted = r.Deleted; r.Deleted {
 		return
 	}
 	if int64(max(r.Time, r.Edited)) > x.r.Now() {
 		outcome.note("its time is in the future, and is set to that of the import")
 	}
-	m.From, m.Targets, m.Edited, m.Recalled, m.Receipt = r.From, distinct(r.Targets), x.past(r.Edited), r.Recalled, r.AsksDelivery
+	m.Edited, m.Recalled, m.Receipt = x.past(r.Edited), r.Recalled, r.AsksDelivery
 	if m.ContentType = r.ContentType; r.ContentType == "" && !r.LeanCloud {
 		m.ContentType = PlainContent
-	}
-	if r.Dropped {
-		m.Targets = []wire.UserID{r.From}
 	}
 	more := r.metadata(m, outcome)
 	if r.Recalled {
@@ -123,6 +126,17 @@ func (r *messageImport) fill(x *recordImport, m *Message, outcome *RecordOutcome
 	}
 	if !more.isZero() {
 		m.More = new(more)
+	}
+}
+
+func (r *messageImport) targets() []wire.UserID {
+	switch {
+	case r.TargetsErased:
+		return []wire.UserID{Erased}
+	case r.Dropped:
+		return []wire.UserID{cmp.Or(r.From, Erased)}
+	default:
+		return distinct(r.Targets)
 	}
 }
 
@@ -177,6 +191,7 @@ func (r *messageImport) fillContent(x *recordImport, m *Message, more *MessageMo
 			Multiple: p.Multiple, Anonymous: p.Anonymous, Closes: int64(p.Closes), Closed: p.Closed, Counts: make([]uint32, len(p.Options)),
 		}
 		more.Poll.Closed = more.Poll.isOver(x.r.Now())
+		more.Poll.replaceErasedVotes(nil, r.ErasedVotes)
 	}
 	if r.Call != nil {
 		r.fillCall(x, more)
@@ -227,29 +242,78 @@ func (r *messageImport) fillReply(x *recordImport, more *MessageMore) string {
 }
 
 // messageRecordOf returns the record of a stored message, with its content in Body and CustomBytes, and without Files.
-func messageRecordOf(c *conversation, m *Message) *format.Message {
+func messageRecordOf(rows kernel.Reader, c *conversation, m *Message) *format.Message {
 	r := &format.Message{
 		InConversation: format.InConversation{Conversation: c.id()}, ID: m.ID, Time: format.Time(m.ShownTime()), Seq: uint64(m.Seq),
 		Unread: m.Seq > c.head.imported.Read, Deletion: format.Deletion{Deleted: m.Deleted},
 	}
-	if m.Deleted {
-		return r
+	r.From, r.Targets = unlessErased(m.From), withoutErased(m.Targets)
+	if r.TargetsErased = len(r.Targets) == 0 && len(m.Targets) > 0; m.Deleted {
+		r.Thread = c.threadEndingWith(rows, m)
+		return r.Placeholder()
 	}
 	if b, shown, err := UnwrapBroadcast(m); c.isBroadcasts() && err == nil {
 		m, r.Account, r.ValidUntil = shown, b.Service, format.Time(b.ValidTill)
 	}
-	r.From, r.Body, r.ContentType, r.LeanCloud = m.From, m.Body, ShownType(m.ContentType), m.ContentType == ""
-	r.Mentions, r.MentionAll, r.Targets = withoutErased(m.Mentions), m.MentionAll, withoutErased(m.Targets)
+	r.Body, r.ContentType, r.LeanCloud = m.Body, ShownType(m.ContentType), m.ContentType == ""
+	r.Mentions, r.MentionAll = withoutErased(m.Mentions), m.MentionAll
 	r.Edited, r.Recalled, r.AsksDelivery = format.Time(m.Edited), m.Recalled, m.Receipt
-	if len(r.Targets) == 0 && len(m.Targets) > 0 { // nobody else may read it
-		if r.Targets = []wire.UserID{m.From}; m.From == "" {
-			return messageRecordOf(c, &Message{ID: m.ID, Seq: m.Seq, Timestamp: m.ShownTime(), Deleted: true})
-		}
-	}
 	if m.More != nil {
 		(*messageImport)(r).describeMore(m)
 	}
+	if r.Poll != nil {
+		r.ErasedVotes = c.erasedVotes(rows, m)
+	}
 	return r
+}
+
+// threadEndingWith returns the thread whose summary or position in a list depends on a deleted message, or "". That is so
+// until the thread gets a reply for all members. A placeholder does not name its thread, but the index of threads does.
+func (c *conversation) threadEndingWith(r kernel.Reader, deleted *Message) wire.MessageID {
+	var row threadRow
+	if !loadRow(r, c.threadKey(deleted.Seq), &row) {
+		return ""
+	}
+	for later := range c.walkReplies(r, row.Root, SeqRange{deleted.Seq + 1, c.head.seq}, true) {
+		if len(later.Targets) == 0 {
+			return ""
+		}
+	}
+	if root := loadMessage(r, c.scope, row.Root); root != nil {
+		return root.ID
+	}
+	return ""
+}
+
+// erasedVotes returns the part of a poll's results that has no rows, or nil: see [conversation.uncountVote].
+func (c *conversation) erasedVotes(r kernel.Reader, m *Message) *format.ErasedVotes {
+	if !m.More.Poll.Anonymous {
+		return nil
+	}
+	rest, prefix := new(*m).changePoll(), asideKey(c.scope, m.Seq, asideVote)
+	r.Scan(prefix, kernel.PrefixEnd(prefix), func(_, value []byte) bool {
+		var vote Choices
+		ok := readRow(r, value, &vote)
+		rest.replaceVote(vote, 0)
+		return ok
+	})
+	if rest.Voters == 0 {
+		return nil
+	}
+	return &format.ErasedVotes{Voters: rest.Voters, Counts: rest.Counts}
+}
+
+// replaceErasedVotes changes the results, unless they would lose voters. Those were erased only in this cluster, and a
+// lower count would reveal their choice.
+func (p *Poll) replaceErasedVotes(old, current *format.ErasedVotes) {
+	old = cmp.Or(old, &format.ErasedVotes{Counts: make([]uint32, len(p.Counts))})
+	if current == nil || current.Voters < old.Voters || len(current.Counts) != len(p.Counts) {
+		return
+	}
+	p.Voters += current.Voters - old.Voters
+	for i := range p.Counts {
+		p.Counts[i] += current.Counts[i] - old.Counts[i]
+	}
 }
 
 func (r *messageImport) describeMore(m *Message) {

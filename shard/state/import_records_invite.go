@@ -83,7 +83,8 @@ func (r *inviteLinkImport) write(x *recordImport, _ recordKey) RecordOutcome {
 type invitationImport format.Invitation
 
 func (r *invitationImport) fields(f *fieldCodec) {
-	f.values(&r.Deleted, &r.User, &r.By, &r.Text)
+	f.flags(&r.Deleted, &r.Withheld)
+	f.values(&r.User, &r.By, &r.Text)
 	f.times(&r.Created, &r.Expires, &r.Declined)
 }
 
@@ -119,13 +120,14 @@ func (r *invitationImport) write(x *recordImport, _ recordKey) RecordOutcome {
 	}
 	i := &Invite{
 		By: r.By, Created: cmp.Or(x.past(r.Created), x.t.Stamp), Expires: int64(r.Expires), Text: r.Text, Declined: r.Declined != 0, declinedAt: x.past(r.Declined),
+		withheld: r.Withheld,
 	}
 	if r.Deleted {
 		r.row(x).remove(x.t)
 	} else {
 		r.row(x).store(x.t, i)
 	}
-	if r.Deleted || i.Declined {
+	if r.Deleted || i.Declined || i.withheld {
 		i = nil
 	}
 	x.roster().notifyInvitee(r.User, i)
@@ -154,18 +156,24 @@ func (r *joinRequestImport) load(x *recordImport) *Application {
 func (r *joinRequestImport) key(x *recordImport) (recordKey, RecordOutcome) {
 	key := recordKey{number: recordJoinRequest, user: r.User}
 	outcome := cmp.Or(x.checkJoinable(), refuseUnless(max(len(r.Text), len(r.Reason)) <= maxReasonBytes, "its text or its reason has more than 1 KiB"))
-	switch {
-	case outcome.stops(), r.Deleted:
+	if outcome.stops() || r.Deleted || r.Decided != 0 {
 		return key, outcome
-	case r.Decided == 0:
-		room := x.hasRoomFor(applicantKey(x.scope, false, r.User), applicantKey(x.scope, false, ""), maxPending)
-		return key, cmp.Or(x.checkNewcomer(r.User), refuseUnless(room, "1,000 requests already wait for a decision"))
 	}
-	// The import of the member or of their ban has decided the request already, in the same way and without a decider.
-	if here := r.load(x); here != nil && here.Accepted == r.Accepted && here.By == "" {
-		key.revokes, key.since = true, here.Asked
+	room := x.hasRoomFor(applicantKey(x.scope, false, r.User), applicantKey(x.scope, false, ""), maxPending)
+	return key, cmp.Or(x.checkNewcomer(r.User), refuseUnless(room, "1,000 requests already wait for a decision"))
+}
+
+// decidingRequests calls change, which adds or bans users and so decides their join requests. The requests' own records
+// come later, and can still replace those decisions.
+func (x *recordImport) decidingRequests(users []wire.UserID, change func()) {
+	for _, user := range users {
+		if inner := change; x.t.Get(applicantKey(x.scope, false, user)) != nil {
+			change = func() {
+				x.changeOther(&joinRequestImport{User: user}, recordKey{number: recordJoinRequest, user: user}, inner)
+			}
+		}
 	}
-	return key, proceed()
+	change()
 }
 
 func (r *joinRequestImport) current(x *recordImport, _ recordKey) mergeable {

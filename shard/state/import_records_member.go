@@ -175,10 +175,12 @@ func (r *memberImport) admit(x *recordImport) bool {
 		return false
 	}
 	x.admitted = make(map[wire.UserID]bool, len(users))
-	x.roster().addWith(users, func(m *Member) {
-		m.Role, x.admitted[m.User] = RoleMember, true
-		records[m.User].setDetails(m)
-		records[m.User].setPosition(x, m)
+	x.decidingRequests(users, func() {
+		x.roster().addWith(users, func(m *Member) {
+			m.Role, x.admitted[m.User] = RoleMember, true
+			records[m.User].setDetails(m)
+			records[m.User].setPosition(x, m)
+		})
 	})
 	offerMembers(x.t, x.conv)
 	return true
@@ -439,7 +441,7 @@ func (r *banImport) write(x *recordImport, _ recordKey) (outcome RecordOutcome) 
 		row.Reason = ""
 		outcome.note("its reason has more than 1 KiB, and is left out")
 	}
-	c.writeBan(r.User, row)
+	x.decidingRequests(users, func() { c.writeBan(r.User, row) })
 	c.append(x.t, &Entry{Kind: EntryBanned, Users: users, Until: row.Until})
 	c.removeBanned(users)
 	return outcome

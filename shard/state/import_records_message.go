@@ -31,8 +31,8 @@ func (r *messageImport) store(x *recordImport) RecordOutcome {
 	if x.conv == nil {
 		return x.absent
 	}
-	if !r.Deleted && r.Disappears != 0 && int64(r.Disappears) <= x.r.Now() {
-		r = &messageImport{ID: r.ID, Time: r.Time, Seq: r.Seq, Unread: r.Unread, Deletion: format.Deletion{Deleted: true}}
+	if r.Deleted || r.Disappears != 0 && int64(r.Disappears) <= x.r.Now() {
+		r = (*messageImport)((*format.Message)(r).Placeholder())
 	}
 	if outcome := r.check(x); outcome.stops() {
 		return outcome
@@ -98,7 +98,9 @@ func (r *messageImport) add(x *recordImport) RecordOutcome {
 	m.ID, m.Imported, m.Brought = r.ID, true, x.past(r.Time)
 	m.Timestamp = max(m.Brought, x.conv.head.timestamp)
 	r.fill(x, m, &outcome)
-	r.linkThread(x, m, &outcome)
+	if !r.Deleted {
+		r.linkThread(x, m, &outcome)
+	}
 	if older { // it must not become the chat's preview
 		m.changeMore().Traits |= TraitUnlisted | TraitUncounted
 	}
@@ -144,8 +146,18 @@ func (r *messageImport) append(x *recordImport, m *Message) {
 		if m.Recalled {
 			c.uncountReply(t, m)
 		}
+	} else if m.Deleted {
+		r.linkPlaceholder(x, *m)
 	}
 	x.written, x.appended, t.appMessagesStale = true, cmp.Or(x.appended, m.Seq), true
+}
+
+// linkPlaceholder leaves the thread of a deleted reply as if the reply was sent and deleted here.
+func (r *messageImport) linkPlaceholder(x *recordImport, reply Message) {
+	if r.linkThread(x, &reply, new(RecordOutcome)); reply.Is(TraitThreadReply) {
+		x.conv.linkReply(x.t, &reply, func(*followers, wire.UserID) {})
+		x.conv.uncountReply(x.t, &reply)
+	}
 }
 
 // attach assigns the message its uploaded files, and starts its timers.
@@ -180,7 +192,7 @@ func (x *recordImport) endMessages() {
 
 // linkThread makes a new message a reply in its thread, if that exists.
 func (r *messageImport) linkThread(x *recordImport, m *Message, outcome *RecordOutcome) {
-	if r.Thread == "" || r.Deleted {
+	if r.Thread == "" {
 		return
 	}
 	var seq wire.Seq
@@ -287,6 +299,9 @@ func (r *messageImport) replacement(x *recordImport, old *Message) (next *Messag
 	if old.More != nil && !old.Deleted {
 		next.keepAttached(old)
 	}
+	if old.Is(TraitPoll) && next.Is(TraitPoll) && r.ErasedVotes != nil {
+		next.changePoll().replaceErasedVotes(x.conv.erasedVotes(x.r, old), r.ErasedVotes)
+	}
 	return next, outcome
 }
 
@@ -385,7 +400,7 @@ func (x *recordImport) saveMessageUndo(old, next *Message, was, became uint64) {
 	if was == became || old.Deleted || next.Deleted && old.Is(TraitDisappearing) {
 		return
 	}
-	x.saveUndo(&recordKey{number: recordMessage, seq: old.Seq}, (*messageImport)(messageRecordOf(x.conv, old)), was, became)
+	x.saveUndo(&recordKey{number: recordMessage, seq: old.Seq}, (*messageImport)(messageRecordOf(x.r, x.conv, old)), was, became)
 	if next.Deleted || next.Recalled {
 		x.saveAttachedUndo(old)
 	}

@@ -620,7 +620,7 @@ func TestMessageRecordSurvivesAnImport(t *testing.T) {
 	s.view(func(v *kernel.View) {
 		conv := loadConversation(v, conversationScope(worldApp, "tea"))
 		for i, r := range c.Records[1:] {
-			stored, given := messageRecordOf(conv, loadMessage(v, conv.scope, wire.Seq(i+1))), r.(*format.Message)
+			stored, given := messageRecordOf(v, conv, loadMessage(v, conv.scope, wire.Seq(i+1))), r.(*format.Message)
 			stored.MakeReadable()
 			given.Body, given.CustomBytes = nil, nil
 			got, _ := format.Append(nil, stored)

@@ -27,12 +27,14 @@ type Invite struct {
 	Text       string // for an invitation
 	Declined   bool
 	declinedAt int64 // from format level 23: see [inCooldown]
+	withheld   bool  // from format level 23: the invitee had blocked the inviter, and their slot has no second row
 
 	Suspended bool // not stored; set if the creator has lost the permission to admit users
 }
 
 func (i *Invite) fields(f *fieldCodec) {
 	taggedField(f, tagged.InviteDeclinedAt, &i.declinedAt)
+	taggedField(f, tagged.InviteWithheld, &i.withheld)
 	f.values(&i.By, &i.Created, &i.Expires, &i.MaxUses, &i.Uses, &i.Text, &i.Declined)
 }
 

@@ -12,6 +12,9 @@ import (
 
 const maxInvitationMillis = 90 * dayMillis
 
+// withheldLevel is the format level from which an invitation records that its invitee was not notified.
+const withheldLevel = 23
+
 // InviteUsers gives each user an [Invite]. It replaces an invitation that another member has made, or that the user has
 // declined, if its cooldown is over or the actor is the app. Users who are refused are listed in Result.Users.
 type InviteUsers struct {
@@ -103,8 +106,13 @@ func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
 	row := inviteKeyOf(c.scope, tableInvitation, user)
 	switch old := row.load(c.t); {
 	case old != nil && !old.Declined && (old.By == i.By || blocksInviter):
-		i = old
+		if i = old; i.withheld && !blocksInviter {
+			i.withheld = false
+			row.store(c.t, i)
+		}
 	case blocksInviter: // no event, or a back end that mails invitations would get around the block
+		i = new(*i)
+		i.withheld = c.t.AtLevel(withheldLevel)
 		row.store(c.t, i)
 	default:
 		row.store(c.t, i)

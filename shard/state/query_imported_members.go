@@ -40,7 +40,7 @@ func (s Imports) Members(cursors map[wire.ConversationID][]byte) (pages []Import
 func (x *recordImport) importedMembers(cursor []byte, limit int) ImportedMembers {
 	page := ImportedMembers{Conversation: x.conv.id(), Newest: x.conv.head.imported.Updated}
 	if last := loadMessage(x.r, x.scope, x.conv.head.imported.Last); last != nil {
-		page.Newest = max(page.Newest, int64(messageRecordOf(x.conv, last).Time))
+		page.Newest = max(page.Newest, last.ShownTime())
 	}
 	var keys []recordKey
 	root, prefix := len(x.scope.Key(nil, x.table)), x.scope.Number(nil, x.table, noMessage)

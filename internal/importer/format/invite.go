@@ -23,6 +23,7 @@ type Invitation struct {
 	Created  Time        `json:"created,omitempty"`                    // When it was sent.
 	Expires  Time        `json:"expires,omitempty" history:"required"` // When it ends.
 	Declined Time        `json:"declined,omitempty"`                   // When the user declined it.
+	Withheld bool        `json:"withheld,omitempty"`                   // The user had blocked the inviter, so it is not in their list.
 	Deletion
 }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // Message is a message in its latest state. A deleted message that has a `time` keeps its position, so that its thread
-// and the sequence numbers stay as they were.
+// and the sequence numbers stay as they were. With `thread`, it also stays the last reply of that thread.
 type Message struct {
 	InConversation
 	ID   wire.MessageID `json:"id" history:"key"`                  // The message's id, unique in its conversation.
@@ -25,6 +26,7 @@ type Message struct {
 	Location       *Location       `json:"location,omitempty"`                                        // An attached point on a map.
 	Elements       []CustomElement `json:"elements,omitempty"`                                        // Attached content that only your app understands.
 	Poll           *Poll           `json:"poll,omitempty"`                                            // Instead of `text`: the poll, if the message is one.
+	ErasedVotes    *ErasedVotes    `json:"erased_votes,omitempty"`                                    // With an anonymous `poll`: the votes of erased users, which stay in its results.
 	Content        string          `json:"content,omitempty"`                                         // Instead of `text`: the raw body, as the API returns it.
 	Body           []byte          `json:"body,omitempty"`                                            // Instead of `text`: a binary body, in base64.
 	ContentType    string          `json:"content_type,omitempty"`                                    // Your own type for the content. A message with attachments has none.
@@ -34,6 +36,7 @@ type Message struct {
 	Mentions       []wire.UserID   `json:"mentions,omitempty"`                                        // The mentioned users.
 	MentionAll     bool            `json:"mention_all,omitempty"`                                     // It mentions all members.
 	Targets        []wire.UserID   `json:"targets,omitempty"`                                         // Only these members and the sender can read it.
+	TargetsErased  bool            `json:"targets_erased,omitempty"`                                  // Instead of `targets`: they were all erased, so only the sender can read it.
 	Dropped        bool            `json:"dropped,omitempty"`                                         // The recipient had blocked the sender, so only the sender can read it.
 	Thread         wire.MessageID  `json:"thread,omitempty"`                                          // For a reply in a thread: the thread's first message.
 	ReplyTo        wire.MessageID  `json:"reply_to,omitempty"`                                        // The message that it answers.
@@ -71,6 +74,16 @@ func (m *Message) HasAttachments() bool {
 	return m.Content == "" && len(m.Body) == 0 && (len(m.Files) > 0 || m.Location != nil || len(m.Elements) > 0)
 }
 
+// Placeholder returns what remains of the message when it is deleted. It keeps its readers, because it has moved its
+// chat or its thread only in their lists.
+func (m *Message) Placeholder() *Message {
+	p := &Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Seq: m.Seq, Unread: m.Unread, Thread: m.Thread, Deletion: Deletion{Deleted: true}}
+	if len(m.Targets) > 0 || m.TargetsErased || m.Dropped {
+		p.From, p.Targets, p.TargetsErased, p.Dropped = m.From, m.Targets[:min(len(m.Targets), wire.MaxTargets)], m.TargetsErased, m.Dropped
+	}
+	return p
+}
+
 // MakeReadable moves Body and CustomBytes to the most readable fields from which an import stores the same bytes.
 func (m *Message) MakeReadable() {
 	switch {
@@ -94,6 +107,8 @@ func (m *Message) check() error {
 		return errors.New(`give "custom" or "custom_bytes", not both`)
 	case several(m.LeanCloud, m.ContentType != ""):
 		return errors.New(`give "content_type" or "leancloud", not both`)
+	case m.ErasedVotes != nil && (m.Poll == nil || !m.Poll.Anonymous || len(m.ErasedVotes.Counts) != len(m.Poll.Options)):
+		return errors.New(`"erased_votes" needs an anonymous poll, and a count for each of its options`)
 	default:
 		return m.checkReferences()
 	}
@@ -107,6 +122,8 @@ func (m *Message) checkReferences() error {
 		return errors.New(`"thread" and "reply_to" name another message: leave out "thread" in a thread's first message`)
 	case m.Dropped && (m.From == "" || len(m.Targets) > 0):
 		return errors.New(`a dropped message has a sender, and no "targets"`)
+	case m.TargetsErased && (m.Dropped || len(m.Targets) > 0):
+		return errors.New(`give only one of "targets", "targets_erased" and "dropped"`)
 	default:
 		return nil
 	}
@@ -175,6 +192,19 @@ func (p *Poll) check() error {
 	}
 	if strings.Contains(strings.Join(p.Options, ""), "\n") {
 		return errors.New("an option has a line break")
+	}
+	return nil
+}
+
+// ErasedVotes is the sum of the votes that have no `vote` record, because their users were erased.
+type ErasedVotes struct {
+	Voters uint32   `json:"voters" history:"required"` // The number of those users.
+	Counts []uint32 `json:"counts" history:"required"` // For each option, how many of them chose it.
+}
+
+func (v *ErasedVotes) check() error {
+	if v.Voters > math.MaxInt32 || slices.Max(v.Counts) > v.Voters {
+		return errors.New("there are too many voters, or an option has more votes than there are voters")
 	}
 	return nil
 }

@@ -82,7 +82,7 @@ func filesNamed(contentType string, body []byte) (files []format.File) {
 func (l *recordLine) composeBody(m *format.Message) {
 	switch {
 	case m.Deleted:
-		*m = format.Message{InConversation: m.InConversation, ID: m.ID, Time: m.Time, Seq: m.Seq, Unread: m.Unread, Deletion: m.Deletion}
+		*m = *m.Placeholder()
 		return
 	case m.Content != "":
 		m.Body = []byte(m.Content)

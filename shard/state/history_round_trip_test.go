@@ -1,0 +1,135 @@
+package state
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// movedTea is a group in use, and a second cluster into which it is moved.
+type movedTea struct {
+	*recordScenario
+	to *recordScenario
+}
+
+func newMovedTea(t *testing.T) movedTea {
+	s := movedTea{newRecordScenario(t), newRecordScenario(t)}
+	s.imports("tea", "aaaa", `conversation "created":@0`, `member "user":"ann","role":"owner"`, `member "user":"bob"`, `member "user":"cat"`)
+	return s
+}
+
+// move imports an export, and checks that the copy exports the same.
+func (s movedTea) move() {
+	s.t.Helper()
+	s.wait(1000)
+	s.to.stamp = s.stamp
+	exported, c := s.exportHistory("tea", func(string) {}), &ImportRecords{Conversation: "tea", Import: s.stamp}
+	for line := range strings.Lines(exported) {
+		r, err := format.Parse([]byte(line))
+		if err != nil {
+			s.t.Fatal(err)
+		}
+		if m, ok := r.(*format.Message); ok {
+			m.Body = []byte(m.Text)
+		}
+		c.Records = append(c.Records, r)
+	}
+	slices.SortStableFunc(c.Records, func(a, b format.Record) int { return format.TypeOf(a) - format.TypeOf(b) })
+	if letters, remarks := s.to.describe(s.to.done("", c).Data); strings.ContainsAny(letters, "kr") {
+		s.t.Errorf("the outcomes are %s: %s", letters, remarks)
+	}
+	s.to.wait(0)
+	if again := s.to.exportHistory("tea", func(string) {}); again != exported {
+		s.t.Errorf("the export\n%sbecomes\n%s", exported, again)
+	}
+}
+
+func (s *recordScenario) storedMessage(seq wire.Seq) (m *Message) {
+	s.view(func(v *kernel.View) { m = loadMessage(v, conversationScope(worldApp, "tea"), seq) })
+	return m
+}
+
+func (s *recordScenario) sendWith(from wire.UserID, carried Carried, targets ...wire.UserID) wire.MessageID {
+	s.stamp += 1000
+	return s.done(from, &SendMessage{Conversation: "tea", Body: []byte("hi"), Targets: targets, More: &SendMore{Carried: carried}}).MessageID
+}
+
+func TestExportKeepsAnonymousVotesOfErasedUsers(t *testing.T) {
+	const poll = `message "id":"p","from":"ann","time":@5,"poll":{"question":"q","options":["x","y"],"anonymous":true}`
+	s := newMovedTea(t)
+	expect := func(voters uint32, counts ...uint32) {
+		t.Helper()
+		if p := s.to.storedMessage(1).More.Poll; p.Voters != voters || !slices.Equal(p.Counts, counts) {
+			t.Errorf("the copy has %+v, want %d voters and %v", p, voters, counts)
+		}
+	}
+	s.imports("tea", "a", poll)
+	for user, choice := range map[wire.UserID]Choices{"ann": 1, "bob": 2, "cat": 2} {
+		s.done(user, &Vote{Conversation: "tea", ID: "p", Choices: choice})
+	}
+	s.erase(Erasure{User: "cat"})
+	s.move()
+	expect(3, 1, 2)
+
+	s.to.erase(Erasure{User: "bob"})
+	s.to.imports("tea", "t", poll+`,"erased_votes":{"voters":1,"counts":[0,1]}`) // the source has not erased bob
+	expect(3, 1, 2)
+	s.to.imports("tea", "c", poll+`,"erased_votes":{"voters":3,"counts":[1,2]}`) // it has erased him, and a later voter
+	expect(4, 2, 2)
+}
+
+func TestExportKeepsADeletedLastReply(t *testing.T) {
+	s := newMovedTea(t)
+	reply := Carried{Traits: TraitThreadReply, Thread: s.sendWith("ann", Carried{})}
+	deleteReply := func(targets ...wire.UserID) {
+		s.done("", &DeleteMessage{Conversation: "tea", ID: s.sendWith("bob", reply, targets...)})
+	}
+	for _, step := range []func(){func() { deleteReply() }, func() { s.sendWith("bob", reply); deleteReply() }, func() { deleteReply("cat") }} {
+		step()
+		s.move()
+		if want, got := s.storedMessage(1), s.to.storedMessage(1); !got.Is(TraitThreadRoot) || got.More.Summary != want.More.Summary {
+			t.Errorf("the root has %+v, and in the copy %+v", want.More, got.More)
+		}
+	}
+}
+
+func TestExportKeepsTheReadersOfATargetedMessage(t *testing.T) {
+	s := newMovedTea(t)
+	s.sendWith("", Carried{}, "cat")
+	s.sendWith("ann", Carried{}, "cat")
+	s.erase(Erasure{User: "cat"})
+	s.done("", &DeleteMessage{Conversation: "tea", ID: s.sendWith("", Carried{}, "ann")})
+	s.move()
+	for seq := wire.Seq(1); seq <= 3; seq++ {
+		if want, got := s.storedMessage(seq), s.to.storedMessage(seq); got.Deleted != want.Deleted || !slices.Equal(got.Targets, want.Targets) {
+			t.Errorf("%+v becomes %+v", want, got)
+		}
+	}
+	if want, got := s.preview("tea", "bob").Active, s.to.preview("tea", "bob").Active; got != want {
+		t.Errorf("messages for others have moved bob's chat from %d to %d", want, got)
+	}
+}
+
+func TestExportKeepsAnInvitationFromABlockedUserUnlisted(t *testing.T) {
+	s := newMovedTea(t)
+	for want, blockers := range [][]wire.UserID{{"dan"}, nil} {
+		s.done("ann", &InviteUsers{Conversation: "tea", Users: []wire.UserID{"dan"}, Millis: dayMillis, Blockers: blockers})
+		s.move()
+		if listed, _, err := s.to.shards[0].Groups.InvitedTo(Reader{App: worldApp, User: "dan"}, Paging{Limit: 9}); err != nil || len(listed) != want {
+			t.Errorf("with the blockers %v, the copy lists %v, %v", blockers, listed, err)
+		}
+	}
+}
+
+// The import of the member or the ban decides the request before its own record arrives.
+func TestImportedDecisionReplacesAnImpliedOne(t *testing.T) {
+	s := newRecordScenario(t)
+	s.imports("tea", "aaaa", `conversation "preset":"public"`, `join_request "user":"bob","time":@1`, `join_request "user":"cat","time":@1`, `join_request "user":"dan","time":@1`)
+	s.done("", &Decide{Conversation: "tea", User: "dan"})
+	s.imports("tea", "aacck", `ban "user":"cat"`, `member "user":"bob"`, `join_request "user":"bob","time":@2,"decided":@3`,
+		`join_request "user":"cat","time":@1,"decided":@3,"accepted":true`, `join_request "user":"dan","time":@1,"decided":@3`)
+}
