@@ -51,6 +51,7 @@ func serveVariables() (names []string) {
 	}
 	for _, flag := range []string{
 		"config", "log-level", "log-json", "disk-lost", "accept-loss", "bootstrap", "upgrade-hold", "advertise-url", "seeds", "join", "name", "host", "port", "zone",
+		"kubernetes-node",
 	} {
 		names = append(names, variableOf(flag))
 	}
