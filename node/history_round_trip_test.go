@@ -25,7 +25,6 @@ import (
 
 	"github.com/quorate/quorate/internal/importer"
 	"github.com/quorate/quorate/internal/importer/export"
-	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/internal/admin/audit"
@@ -62,7 +61,6 @@ type roundTrip struct {
 	*usedApp
 	to       *stage
 	dir      string
-	thinned  map[string]bool // the conversations in which messages were deleted or hidden
 	answered map[string]bool // the reads that have succeeded
 }
 
@@ -304,13 +302,6 @@ var differingFields = map[string]string{
 
 func (r *roundTrip) compareReads(name string) {
 	r.api, r.to.api = r.nodes[2].web().Plain, r.to.nodes[2].web().Plain
-	r.thinned = map[string]bool{}
-	for line := range strings.Lines(r.history(name + "-source")) {
-		record := sure(format.Parse([]byte(line)))
-		if chat, ok := record.(*format.Chat); record.IsDeleted() || ok && (chat.Cleared != "" || len(chat.HiddenMessages) > 0) {
-			r.thinned[string(record.Root().Conversation)] = true
-		}
-	}
 	differing := map[string]bool{}
 	for _, read := range comparedReads {
 		requests := map[string]bool{}
@@ -384,11 +375,6 @@ func (r *roundTrip) readAll(s *stage, user, op, request string) map[string]any {
 		list, _ := all[key].([]any)
 		id := func(item any) string { return fmt.Sprint(item.(map[string]any)["conversation"]) }
 		slices.SortFunc(list, func(a, b any) int { return strings.Compare(id(a), id(b)) })
-		for _, item := range list {
-			if r.thinned[id(item)] {
-				delete(item.(map[string]any), "active_millis")
-			}
-		}
 	}
 	return withoutDifferences(all).(map[string]any)
 }

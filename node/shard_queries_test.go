@@ -64,7 +64,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, retention.AccountsQuery),
 		goldenQuery(t, audit.PageQuery),
 		goldenQuery(t, chat.GeneralQuery),
-		goldenQuery(t, chat.ListQuery, "draftWritten"),
+		goldenQuery(t, chat.ListQuery, "draftWritten", "held"),
 		goldenQuery(t, chat.PreviewsQuery),
 		goldenQuery(t, chat.MessagesQuery),
 		goldenQuery(t, chat.CompleteQuery),

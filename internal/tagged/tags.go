@@ -55,3 +55,6 @@ const EraseImported Tag = 69
 
 // InviteWithheld is state.Invite.withheld. Format level 23.
 const InviteWithheld Tag = 66
+
+// ChatHeld is state.ChatRow.held. Format level 23.
+const ChatHeld Tag = 67

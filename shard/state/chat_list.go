@@ -61,6 +61,10 @@ type ChatRow struct {
 	Offset   wire.Offset `json:",omitempty"` // the inbox covers the conversation's log up to this offset
 	Noted    uint64      `json:"-"`          // the number of the list change that stored the last note
 	Edited   uint64      `json:"-"`          // the number of the last list change to this chat that Noted does not cover
+
+	// held means that Active is later than the conversation says, because its last message was deleted. An export then
+	// needs Active. From format level 23.
+	held bool
 }
 
 func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted|c.Edited != 0 }
@@ -69,6 +73,7 @@ func (c *ChatRow) hasNested() bool { return c.Nested != NestedUnread{} }
 
 func (c *ChatRow) fields(f *fieldCodec) {
 	taggedField(f, tagged.ChatDraftWritten, &c.draftWritten)
+	taggedField(f, tagged.ChatHeld, &c.held)
 	f.values(&c.Joined, &c.Version, &c.Cold, &c.Standing)
 	f.flags(&c.Pinned, &c.Drafting)
 	f.values(&c.Marks, &c.Draft, &c.Drafted)
@@ -107,7 +112,7 @@ const sortKeyPrefixBytes = 9
 // member. Such settings are allowed, because the user might have just joined, and the conversation's report of the new
 // membership might still be in flight.
 func (c *ChatRow) isStray() bool {
-	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0)
+	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0 || c.held)
 }
 
 // Totals count the unread messages of chats.
@@ -341,7 +346,7 @@ func setChatMembership(t *txn, s kernel.Scope, id wire.ConversationID, joined wi
 			list.appendToInbox(t, LogRange{Conversation: id})
 		}
 		if c.Joined = joined; joined == 0 {
-			c.ChatSettings = ChatSettings{}
+			c.ChatSettings, c.held = ChatSettings{}, false
 		}
 	})
 	list.close(t, id)

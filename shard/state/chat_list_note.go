@@ -108,6 +108,7 @@ func (n *chatNote) copyTo(t *txn, c *ChatRow, cold bool) {
 		c.Active = 0 // lets the chat move down the list, which happens only after a wrong clock has dated it in the future
 	}
 	if c.Cold = 0; cold {
+		c.held = c.Active > n.Active && (c.Joined != 0 || c.held) && t.AtLevel(historyLevel)
 		n.Active = max(n.Active, c.Active)
 		c.Cold, c.Standing = n.Joined, n.Standing
 	}

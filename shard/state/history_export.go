@@ -12,6 +12,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
+// historyLevel is the format level from which rows have the fields that only an export needs.
+const historyLevel = 23
+
 // historyRule defines how a kind of row appears in the export of an app, as records of package format. Every kind has
 // either a function or a reason.
 type historyRule struct {

@@ -91,7 +91,10 @@ func chatEntryRecordOf(r kernel.Reader, s kernel.Scope, id wire.ConversationID) 
 		OfUser: format.OfUser{User: wire.UserID(s.Root)}, Conversation: id, Pinned: c.Pinned, Marks: c.Marks, Draft: c.Draft, Drafted: format.Time(c.Drafted),
 		Folders: labelNamesOf(r, s, c.Labels),
 	}
-	if !e.Pinned && e.Marks == 0 && e.Draft == "" && e.Drafted == 0 && len(e.Folders) == 0 {
+	if c.held {
+		e.Active = format.Time(c.Active)
+	}
+	if !e.Pinned && e.Active == 0 && e.Marks == 0 && e.Draft == "" && e.Drafted == 0 && len(e.Folders) == 0 {
 		return nil
 	}
 	return e

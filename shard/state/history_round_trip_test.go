@@ -1,6 +1,7 @@
 package state
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -111,6 +112,54 @@ func TestExportKeepsTheReadersOfATargetedMessage(t *testing.T) {
 	}
 	if want, got := s.preview("tea", "bob").Active, s.to.preview("tea", "bob").Active; got != want {
 		t.Errorf("messages for others have moved bob's chat from %d to %d", want, got)
+	}
+}
+
+func TestExportKeepsThePositionOfAChatWhoseLastMessageHasDisappeared(t *testing.T) {
+	s := newMovedTea(t)
+	s.sendWith("ann", Carried{Traits: TraitDisappearing, Lifetime: 60_000})
+	s.wait(dayMillis)
+	s.move()
+	if want, got := s.preview("tea", "bob").Active, s.to.preview("tea", "bob").Active; !s.storedMessage(1).Deleted || got != want {
+		t.Errorf("bob's chat has moved from %d to %d", want, got)
+	}
+}
+
+func TestExportKeepsThePositionOfAChatWhoseLastMessageIsDeleted(t *testing.T) {
+	s := newMovedTea(t)
+	entry := func(s *recordScenario) (active int64) {
+		s.wait(dayMillis)
+		s.storeDirtyChats()
+		s.view(func(v *kernel.View) {
+			if e := chatEntryRecordOf(v, userScope(worldApp, "bob"), "tea"); e != nil {
+				active = int64(e.Active)
+			}
+		})
+		return active
+	}
+	s.done("bob", &OpenChats{User: "bob"})
+	s.done("bob", &Enlist{Conversations: []wire.ConversationID{"tea"}})
+	id := s.sendWith("ann", Carried{})
+	if active := entry(s.recordScenario); active != 0 {
+		t.Errorf("the export has the position %d, which follows from the messages", active)
+	}
+	s.done("", &DeleteMessage{Conversation: "tea", ID: id})
+	sent := s.storedMessage(1).Arrived()
+	if active := entry(s.recordScenario); active != sent {
+		t.Errorf("the export has the position %d, want %d", active, sent)
+	}
+
+	s.to.stamp = s.stamp
+	for _, want := range []string{"a", "t"} {
+		s.to.importsOwn("bob", want, fmt.Sprint(`chat_entry "conversation":"tea","active":`, sent))
+	}
+	s.move()
+	s.to.done("bob", &Enlist{Conversations: []wire.ConversationID{"tea"}})
+	if active := entry(s.to); active != sent {
+		t.Errorf("the copy has the position %d, want %d", active, sent)
+	}
+	if s.to.sendWith("ann", Carried{}); entry(s.to) != 0 {
+		t.Error("the position is still exported after a new message")
 	}
 }
 

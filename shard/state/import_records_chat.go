@@ -298,14 +298,32 @@ func (*chatEntryImport) parts() *partedRecord[format.ChatEntry] { return &chatEn
 
 func (r *chatEntryImport) fields(f *fieldCodec) {
 	f.values(&r.Deleted, &r.User)
+	f.times(&r.Active)
 	chatEntryParts.fields(f, (*format.ChatEntry)(r))
 }
 
 func (r *chatEntryImport) store(x *recordImport) RecordOutcome {
 	if r.Deleted {
+		x.holdChat(r.Conversation, 0)
 		return deletedIf(true, chatEntryParts.merge(x, &format.ChatEntry{Conversation: r.Conversation}))
 	}
-	return chatEntryParts.merge(x, (*format.ChatEntry)(r))
+	outcome := chatEntryParts.merge(x, (*format.ChatEntry)(r))
+	if outcome != postponed() && x.holdChat(r.Conversation, x.past(r.Active)) && outcome == unchanged() {
+		outcome.Import = ImportAdded
+	}
+	return outcome
+}
+
+// holdChat sets [ChatRow.held], and reports whether the chat moves. It needs no merge, because chats only move up.
+func (x *recordImport) holdChat(id wire.ConversationID, active int64) (moves bool) {
+	if x.checkUser().stops() {
+		return false
+	}
+	old := loadChat(x.r, x.scope, id)
+	if moves = active > old.Active; x.t != nil && (moves || active == 0 && old.held) {
+		x.changeChat(id, func(c *ChatRow) { c.Active, c.held = max(c.Active, active), moves })
+	}
+	return moves
 }
 
 func (x *recordImport) changeChat(id wire.ConversationID, change func(*ChatRow)) RecordOutcome {

@@ -109,6 +109,7 @@ func (r *messageImport) checkSpecial(x *recordImport) RecordOutcome {
 func (r *messageImport) fill(x *recordImport, m *Message, outcome *RecordOutcome) {
 	m.From, m.Targets = r.From, r.targets()
 	if m.Deleted = r.Deleted; r.Deleted {
+		r.fillDisappeared(x, m)
 		return
 	}
 	if int64(max(r.Time, r.Edited)) > x.r.Now() {
@@ -126,6 +127,17 @@ func (r *messageImport) fill(x *recordImport, m *Message, outcome *RecordOutcome
 	}
 	if !more.isZero() {
 		m.More = new(more)
+	}
+}
+
+// fillDisappeared gives a placeholder what [conversation.disappear] leaves, if the message's lifetime has ended.
+func (r *messageImport) fillDisappeared(x *recordImport, m *Message) {
+	if r.Disappears == 0 || int64(r.Disappears) > x.r.Now() {
+		return
+	}
+	m.More = &MessageMore{Carried: Carried{Traits: TraitDisappearing, Lifetime: int64(r.Disappears) - m.Arrived()}}
+	if r.Unlisted {
+		m.More.Traits |= TraitUnlisted
 	}
 }
 
@@ -249,7 +261,7 @@ func messageRecordOf(rows kernel.Reader, c *conversation, m *Message) *format.Me
 	}
 	r.From, r.Targets = unlessErased(m.From), withoutErased(m.Targets)
 	if r.TargetsErased = len(r.Targets) == 0 && len(m.Targets) > 0; m.Deleted {
-		r.Thread = c.threadEndingWith(rows, m)
+		r.Thread, r.Disappears, r.Unlisted = c.threadEndingWith(rows, m), format.Time(m.Disappears()), m.Is(TraitUnlisted)
 		return r.Placeholder()
 	}
 	if b, shown, err := UnwrapBroadcast(m); c.isBroadcasts() && err == nil {

@@ -12,9 +12,6 @@ import (
 
 const maxInvitationMillis = 90 * dayMillis
 
-// withheldLevel is the format level from which an invitation records that its invitee was not notified.
-const withheldLevel = 23
-
 // InviteUsers gives each user an [Invite]. It replaces an invitation that another member has made, or that the user has
 // declined, if its cooldown is over or the actor is the app. Users who are refused are listed in Result.Users.
 type InviteUsers struct {
@@ -112,7 +109,7 @@ func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
 		}
 	case blocksInviter: // no event, or a back end that mails invitations would get around the block
 		i = new(*i)
-		i.withheld = c.t.AtLevel(withheldLevel)
+		i.withheld = c.t.AtLevel(historyLevel)
 		row.store(c.t, i)
 	default:
 		row.store(c.t, i)

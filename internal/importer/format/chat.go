@@ -43,5 +43,6 @@ type ChatEntry struct {
 	Draft        string              `json:"draft,omitempty"`            // The user's unsent text.
 	Drafted      Time                `json:"drafted,omitempty"`          // When the user last wrote a draft.
 	Folders      []string            `json:"folders,omitempty"`          // The user's folders that contain the chat.
+	Active       Time                `json:"active,omitempty"`           // The chat is sorted at least by this time: that of a last message which was deleted.
 	Deletion
 }

@@ -81,6 +81,9 @@ func (m *Message) Placeholder() *Message {
 	if len(m.Targets) > 0 || m.TargetsErased || m.Dropped {
 		p.From, p.Targets, p.TargetsErased, p.Dropped = m.From, m.Targets[:min(len(m.Targets), wire.MaxTargets)], m.TargetsErased, m.Dropped
 	}
+	if m.Disappears != 0 { // its chat keeps its position
+		p.Disappears, p.Unlisted = m.Disappears, m.Unlisted
+	}
 	return p
 }
 
