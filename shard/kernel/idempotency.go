@@ -213,13 +213,10 @@ func (m *deduplicator) storeRandom(r *Result) {
 	}
 	t.core.buckets.Put(bucket, new(tokenBucket))
 	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: bucket}
-	// Set the bucket's timer unless it exists. Normally, a bucket that the Bloom filter of tokens lacks has no timer,
-	// which saves a read. That shortcut is wrong after the shard's time was set back (a [Rewind]). Future-dated rows
-	// then move out of their bucket, but the bucket's timer stays. A restart rebuilds the filter from the rows, so the
-	// filter lacks a bucket that has a timer.
-	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(bucket, t.Stamp) || t.Get(w.key()) == nil {
+	// The Bloom filter of tokens cannot replace this read. A restart rebuilds the filter from the rows, and a timer
+	// outlives its bucket's rows after an erasure or a [Rewind]. A restarted replica would then write more than the others.
+	if t.Get(w.key()) == nil {
 		t.SetTimer(w.Due, w.Kind, w.Row)
-		t.core.tokens.add(bucket, t.Stamp)
 	}
 }
 

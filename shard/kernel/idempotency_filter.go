@@ -80,7 +80,7 @@ func (f *tokenFilter) fork() tokenFilter {
 }
 
 // addRow adds a stored token row to the filter. The row's key contains the number of a bucket, which groups the tokens
-// of 12 hours. addRow adds two items: the key without that number, and the key prefix of the whole bucket.
+// of 12 hours. addRow adds the key without that number.
 func (f *tokenFilter) addRow(key, value []byte) error {
 	row, err := decodeTokenRow(value)
 	if err != nil {
@@ -94,7 +94,6 @@ func (f *tokenFilter) addRow(key, value []byte) error {
 		return fmt.Errorf("read the key of a token: %w: %x", bin.ErrShort, key)
 	}
 	f.add(s.Name(nil, KeyTable(key), string(rest[4:])), row.stamp)
-	f.add(key[:len(key)-len(rest)+4], row.stamp)
 	return nil
 }
 
