@@ -1,11 +1,14 @@
 package state
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -65,5 +68,53 @@ func TestOldRecordRestoresNoTextOfAnErasedCreator(t *testing.T) {
 	c.Records[0].(*format.Conversation).Creator = Erased // as the loader sends it
 	if letters, _ := s.describe(s.done("", c).Data); letters != "k" || s.holding("SECRET") != 0 {
 		t.Errorf("the outcome is %s, and %d rows have the name", letters, s.holding("SECRET"))
+	}
+}
+
+func TestBundleWithoutCopiesIsExportedAndImported(t *testing.T) {
+	message := said("f", "ann", 1, `"files":[{"id":"f"}]`)
+	source := newRecordScenario(t)
+	source.imports("tea", "aaa", `conversation "name":"x"`, `merged_message "bundle":"f","position":1,"by":"ann","from":"zoe"`, message)
+	source.erase(Erasure{User: "zoe"})
+	s := newRecordScenario(t)
+	s.imports("tea", "a", `conversation "name":"x"`)
+	c := &ImportRecords{Conversation: "tea"}
+	for cursor := kernel.AppendTable(nil, wire.SlotOf(worldApp, "tea"), 0)[:2]; len(cursor) > 0; {
+		var err error
+		cursor, err = source.shards[0].ExportHistory(worldApp, "tea", cursor, func(r format.Record) bool {
+			if _, ok := r.(*format.MergedMessage); ok {
+				c.Records = append(c.Records, r)
+			}
+			return true
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	s.done("", c)
+	s.imports("tea", "a", message)
+	if copies, _, err := s.shards[0].Files.Merged(Reader{worldApp, "tea", ""}, "f", 0, 10); len(copies) != 0 || err != nil {
+		t.Errorf("the bundle has %v, %v", copies, err)
+	}
+}
+
+// The erasure deletes the results of commands, and leaves the timer that would have deleted them.
+func TestRestartedReplicaAgreesAfterAnErasure(t *testing.T) {
+	s := newRecordScenario(t)
+	importWithKey := func(key, line string) {
+		s.at(0, kernel.Header{App: worldApp, Token: kernel.Token{Random: key}}, s.command("tea", line))
+	}
+	importWithKey("first", `conversation "name":"x"`)
+	s.erase(Erasure{Conversation: "tea"})
+	importWithKey("second", `conversation "deleted":true`)
+	restarted := newWorld(t, 1).shards[0]
+	for entry := range slices.Chunk(s.applied[0], 1) {
+		_, err := restarted.Apply(entry)
+		if settle(t, restarted); cmp.Or(err, restarted.Reload()) != nil {
+			t.Fatal("the replica has failed", err)
+		}
+	}
+	if got, want := restarted.Record().Chain, s.shards[0].Record().Chain; got != want {
+		t.Errorf("the chain is %x, want %x", got, want)
 	}
 }

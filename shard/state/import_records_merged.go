@@ -13,7 +13,7 @@ import (
 type mergedImport format.MergedMessage
 
 func (r *mergedImport) fields(f *fieldCodec) {
-	f.flags(&r.Deleted, &r.Forwarded)
+	f.flags(&r.Deleted, &r.Forwarded, &r.EmptyBundle)
 	idField(f, &r.Bundle)
 	idField(f, &r.Within)
 	f.values(&r.Position, &r.By, &r.Author, &r.From, &r.SenderName, &r.SenderAvatar, &r.Body, &r.ContentType, &r.Custom, &r.Editor)
@@ -24,6 +24,9 @@ func (r *mergedImport) fields(f *fieldCodec) {
 // store also claims the files of a copy that is there, because their content may have arrived later.
 func (r *mergedImport) store(x *recordImport) RecordOutcome {
 	outcome := x.merge(r)
+	if x.t != nil && r.Deleted && r.EmptyBundle && outcome == unchanged() && loadFile(x.t, x.scope, r.Bundle) == nil {
+		r.writeBundle(x, nil)
+	}
 	if x.t == nil || r.Deleted || outcome.Import != ImportAdded && outcome.Import != ImportChanged && outcome.Import != ImportThere {
 		return outcome
 	}
@@ -72,6 +75,16 @@ func (r *mergedImport) write(x *recordImport, _ recordKey) RecordOutcome {
 	if bundle != nil && !bundle.imported {
 		return keptHere(remarkCreatedHere)
 	}
+	r.writeBundle(x, bundle)
+	x.t.Put(r.rowKey(x), encodeRow(&MergedMessage{
+		Position: wire.Seq(r.Position), From: r.From, Face: Face{r.SenderName, r.SenderAvatar}, Timestamp: int64(r.Time),
+		ContentType: r.ContentType, Body: r.Body, Custom: r.Custom, Editor: r.Editor, Forwarded: r.Forwarded,
+	}))
+	return proceed()
+}
+
+// writeBundle updates the merged file, or creates it if bundle is nil.
+func (r *mergedImport) writeBundle(x *recordImport, bundle *File) {
 	newBundle := func(origin FileCopy) *File {
 		return &File{Owner: r.By, Expires: x.t.Stamp + unsentMillis, Finished: true, Copy: origin, imported: true}
 	}
@@ -83,9 +96,4 @@ func (r *mergedImport) write(x *recordImport, _ recordKey) RecordOutcome {
 	}
 	bundle.Copy.Author = r.Author
 	putFile(x.t, x.scope, r.Bundle, bundle)
-	x.t.Put(r.rowKey(x), encodeRow(&MergedMessage{
-		Position: wire.Seq(r.Position), From: r.From, Face: Face{r.SenderName, r.SenderAvatar}, Timestamp: int64(r.Time),
-		ContentType: r.ContentType, Body: r.Body, Custom: r.Custom, Editor: r.Editor, Forwarded: r.Forwarded,
-	}))
-	return proceed()
 }

@@ -408,7 +408,7 @@ var rowTable = [256]rowKind{
 		name: "File", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: fileBelongsToUser},
 		export:       exported(sectionFiles, exportFile),
-		history:      partOf("message"),
+		history:      asHistory(historyOfFile),
 		conversation: rule{keepUntilErased, "it is unreadable at once, and the leader drops it after removing its content"},
 		retention:    kept("it is unreadable without its message, and the leader drops it after removing its content"),
 	},

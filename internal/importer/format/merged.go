@@ -21,5 +21,6 @@ type MergedMessage struct {
 	Custom       []byte      `json:"custom,omitempty"`        // Your own data, in base64.
 	Editor       wire.UserID `json:"editor,omitempty"`        // Who last edited the original, if not its sender.
 	Forwarded    bool        `json:"forwarded,omitempty"`     // The original was itself forwarded.
+	EmptyBundle  bool        `json:"empty_bundle,omitempty"`  // With `deleted`: the bundle exists, but erasures have removed all its copies.
 	Deletion
 }
