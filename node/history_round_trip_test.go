@@ -73,6 +73,7 @@ func (r *roundTrip) run() {
 		r.t.Errorf("the export names %s, who was erased", erased)
 	}
 	r.use(200)
+	r.eraseLastUser()
 	r.move("changes", "full")
 	r.use(50)
 	r.addNamedPoll()
