@@ -20,7 +20,7 @@ const (
 // memberChat writes a member's own settings, if they have any.
 func (x *historyRow) memberChat(m *Member) {
 	c := chatRecordOf(x.rows, x.conv, m, x.now, func(message *Message) bool { return x.hasPosition(message.Seq) })
-	if c.Notify != "" || c.QuietUntil != 0 || c.IgnoredAfter != "" || c.Archived || c.Cleared != "" || c.Hidden || len(c.HiddenMessages) > 0 {
+	if c.Notify != "" || c.QuietUntil != 0 || c.IgnoredAfter != "" || c.Archived || c.Cleared != "" || c.Hidden || c.Shown || len(c.HiddenMessages) > 0 {
 		x.add(c)
 	}
 }
@@ -56,6 +56,7 @@ func chatRecordOf(r kernel.Reader, conv *conversation, m *Member, now int64, kno
 	} else {
 		c.Archived = more.Archived
 		c.Hidden = more.Dismissed && (c.Cleared != "" || !IsPair(conv.id())) // a new direct chat is hidden without the member's choice
+		c.Shown = !more.Dismissed && c.Cleared == "" && IsPair(conv.id())
 		if m.Quiet {
 			own.Quiet = SwitchOn
 		}

@@ -56,7 +56,7 @@ var chatParts = partedRecord[format.Chat]{
 		{
 			number: recordChatCleared, name: "cleared",
 			fields: func(f *fieldCodec, r *format.Chat) {
-				f.values(&r.Cleared, &r.Hidden)
+				f.values(&r.Cleared, &r.Hidden, &r.Shown)
 				f.times(&r.ClearedUntil)
 			},
 			check: func(x *recordImport, r *format.Chat, _ *recordKey) RecordOutcome {
@@ -198,7 +198,7 @@ func writeChatCleared(x *recordImport, r *format.Chat) (outcome RecordOutcome) {
 		e = &Entry{Kind: EntryHidden, Changed: encodeRow(&seqs)}
 	}
 	x.changeMember(r.User, e, func(more *MemberMore) {
-		more.ClearedSeq, more.ClearedOffset, more.Dismissed = upto, offset, r.Hidden || upto == 0 && IsPair(x.conv.id())
+		more.ClearedSeq, more.ClearedOffset, more.Dismissed = upto, offset, r.Hidden || upto == 0 && IsPair(x.conv.id()) && !r.Shown
 	})
 	return outcome
 }

@@ -390,3 +390,18 @@ func TestImportedFilesBelongToTheirMessages(t *testing.T) {
 	s.imports("tea", "d", `message "id":"bundle","deleted":true`)
 	s.equal("[bundle inner lost nested unsent]", orphans())
 }
+
+// Clearing an empty direct chat puts it into the list.
+func TestImportedEmptyDirectChatCanBeShown(t *testing.T) {
+	s, pair := newRecordScenario(t), PairOf("ann", "bob")
+	s.imports(pair, "aa", `conversation "kind":"direct","users":["ann","bob"]`, `chat "user":"ann","shown":true`)
+	s.view(func(v *kernel.View) {
+		c := loadConversation(v, conversationScope(worldApp, pair))
+		for user, want := range map[wire.UserID]bool{"ann": true, "bob": false} {
+			m, _ := loadMember(v, c.scope, user)
+			if r := chatRecordOf(v, c, &m, v.Now(), nil); r.Shown != want || m.more().Dismissed == want {
+				t.Errorf("%s has the record %+v", user, r)
+			}
+		}
+	})
+}

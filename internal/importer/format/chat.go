@@ -19,6 +19,7 @@ type Chat struct {
 	Cleared        wire.MessageID   `json:"cleared,omitempty"`         // The member has cleared their history up to and including this message.
 	ClearedUntil   Time             `json:"cleared_until,omitempty"`   // Instead of `cleared`: the member no longer sees what was sent until then.
 	Hidden         bool             `json:"hidden,omitempty"`          // The chat is left out of the list while the member sees no message in it.
+	Shown          bool             `json:"shown,omitempty"`           // A direct chat is in the list although it has no message.
 	HiddenMessages []wire.MessageID `json:"hidden_messages,omitempty"` // The messages that the member has deleted for themselves.
 	Deletion
 }
