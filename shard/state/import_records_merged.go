@@ -24,8 +24,8 @@ func (r *mergedImport) fields(f *fieldCodec) {
 // store also claims the files of a copy that is there, because their content may have arrived later.
 func (r *mergedImport) store(x *recordImport) RecordOutcome {
 	outcome := x.merge(r)
-	if x.t != nil && r.Deleted && r.EmptyBundle && outcome == unchanged() && loadFile(x.t, x.scope, r.Bundle) == nil {
-		r.writeBundle(x, nil)
+	if outcome == unchanged() {
+		r.addEmptyBundle(x)
 	}
 	if x.t == nil || r.Deleted || outcome.Import != ImportAdded && outcome.Import != ImportChanged && outcome.Import != ImportThere {
 		return outcome
@@ -96,4 +96,11 @@ func (r *mergedImport) writeBundle(x *recordImport, bundle *File) {
 	}
 	bundle.Copy.Author = r.Author
 	putFile(x.t, x.scope, r.Bundle, bundle)
+}
+
+// addEmptyBundle creates the merged file of a placeholder, which has no copy that would create it.
+func (r *mergedImport) addEmptyBundle(x *recordImport) {
+	if x.t != nil && r.Deleted && r.EmptyBundle && loadFile(x.t, x.scope, r.Bundle) == nil {
+		r.writeBundle(x, nil)
+	}
 }
