@@ -89,7 +89,7 @@ func chatCommands() []kernel.Command {
 		&CreateConversation{ID: "tea", FindOnly: true, Private: *full(&[]Property{}), More: &Founding{Template: TemplateManaged}},
 		&UpdateConversation{ID: "tea", Private: *full(&PropertyChange{})}, &CreateTopic{Community: "tea", Private: *full(&[]Property{})},
 		&SetProfile{User: "ann", Private: *full(&PropertyChange{})}, &OpenPair{User: "ann", Other: "bob", FindOnly: true},
-		&Erase{User: "ann", Imported: true},
+		&Erase{User: "ann", Rows: []Row{}, Imported: true},
 		full(&ImportFile{}), importRecordsExample(),
 	}
 }
