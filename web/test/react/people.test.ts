@@ -351,6 +351,32 @@ describe.runIf(hasChromium)("people and groups", () => {
     expect(await page.getByRole("alert").allTextContents()).toEqual([]);
   });
 
+  test("a read mark that outlives the membership and a reload shows no error", async () => {
+    const [ann, bob] = await stage.group();
+    const { user } = bob.client;
+    const page = await stage.show(bob);
+    const stored = () =>
+      page.evaluate((user) => window.countActions(user), user);
+    const hidden = await page.addStyleTag({ content: "main { opacity: 0 }" });
+    await ann.send("Bye");
+    await shows(page, ".qr-badge").toEqual(["1"]);
+    await page.evaluate(() => window.setOffline(true));
+    await hidden.evaluate((one: Element) => one.remove());
+    await expect.poll(stored).toBeGreaterThan(0);
+    await ann.call("removeMembers", { users: [user] });
+    const view = {
+      user,
+      options: await stage.options(user),
+      conversation: bob.id,
+    };
+    await reloadPage(page);
+    await page.evaluate(() => window.setOffline(false));
+    await page.evaluate((view) => window.show(view), view);
+    await expect.poll(stored).toBe(0);
+    await page.locator(".qr-composer-denied").waitFor();
+    expect(await page.getByRole("alert").allTextContents()).toEqual([]);
+  });
+
   test("a public group is found by its id, and requests to join are decided", async () => {
     const [ann, { client: bob }] = await stage.group({
       policy: { join: Join.APPROVAL },

@@ -1,4 +1,4 @@
-import { Kind, codeOf, type Message } from "@quorate/client";
+import { Kind, type Message } from "@quorate/client";
 import { useMemo } from "react";
 import { useSession } from "./provider.js";
 
@@ -18,11 +18,7 @@ export function useMarkRead(
   return useMemo(() => {
     const sent = new Set<string>();
     let readSeq = 0n;
-    // Visitors and viewers of a room have no cursor, and a policy can turn receipts off.
-    const fail = (error: unknown) =>
-      ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
-      report(error);
-    const send = (call: Promise<unknown>) => writes.add(call.catch(fail));
+    const send = (call: Promise<unknown>) => writes.add(call.catch(report));
     return (messages) => {
       // Each viewer of a busy room would send a request a second, in vain.
       if (rights.get(conversation).info?.kind === Kind.ROOM) return;

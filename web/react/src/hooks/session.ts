@@ -14,6 +14,7 @@ import { Cell } from "./cell.js";
 import { Edits } from "./compose/edits.js";
 import { repairQuotes } from "./compose/quotes.js";
 import { Drafts, isLostDraft } from "./drafts.js";
+import { isNeedlessMark } from "./follow-log.js";
 import { LinkCache } from "./link-cache.js";
 import { LocalRecords } from "./local-records.js";
 import { PendingFiles } from "./media/pending-files.js";
@@ -112,7 +113,8 @@ export class Session {
 
   /** Reports a failure that no caller handles. Calls fail in bulk when the client ends, which `useConnection` reports once. */
   readonly report = (cause: unknown): void => {
-    if (this.#closed || this.client.error || isLostDraft(cause)) return;
+    if (this.#closed || this.client.error) return;
+    if (isLostDraft(cause) || isNeedlessMark(cause)) return;
     const error = cause instanceof Error ? cause : new Error(String(cause));
     this.error.set(error);
     this.onError(error);
