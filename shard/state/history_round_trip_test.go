@@ -182,3 +182,20 @@ func TestImportedDecisionReplacesAnImpliedOne(t *testing.T) {
 	s.imports("tea", "aacck", `ban "user":"cat"`, `member "user":"bob"`, `join_request "user":"bob","time":@2,"decided":@3`,
 		`join_request "user":"cat","time":@1,"decided":@3,"accepted":true`, `join_request "user":"dan","time":@1,"decided":@3`)
 }
+
+// Erasing the root's sender deletes the markers of the thread's positions.
+func TestThreadPositionMovesAfterItsRootIsErased(t *testing.T) {
+	s := newMovedTea(t)
+	root := s.sendWith("cat", Carried{})
+	replyAndRead := func() {
+		s.sendWith("ann", Carried{Traits: TraitThreadReply, Thread: root})
+		s.done("bob", &MoveThreadCursor{Conversation: "tea", Thread: root, Read: 100})
+	}
+	s.sendWith("bob", Carried{Traits: TraitThreadReply, Thread: root})
+	replyAndRead()
+	s.move()
+	s.erase(Erasure{User: "cat"})
+	s.to.erase(Erasure{User: "cat"})
+	replyAndRead()
+	s.move()
+}

@@ -123,7 +123,7 @@ func (r *readImport) storeInThread(x *recordImport, next ThreadCursor) RecordOut
 	marker, source := x.loadMarker(&key), x.digest(r)
 	old, found := loadThreadCursor(x.r, x.scope, key.seq, r.User)
 	if stored := followDigest(next); found && followDigest(old) != marker.Stored {
-		next = ThreadCursor{Following: old.Following, Read: max(old.Read, next.Read), ReadAt: old.ReadAt}
+		next = ThreadCursor{Following: old.Following, Read: max(old.Read, next.Read), ReadAt: max(old.ReadAt, next.ReadAt)}
 	} else {
 		marker.Stored = stored
 	}
