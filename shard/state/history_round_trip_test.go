@@ -194,6 +194,7 @@ func TestThreadPositionMovesAfterItsRootIsErased(t *testing.T) {
 	s.sendWith("bob", Carried{Traits: TraitThreadReply, Thread: root})
 	replyAndRead()
 	s.move()
+	s.stamp = s.to.stamp // an erasure sets the time of the conversation's last change
 	s.erase(Erasure{User: "cat"})
 	s.to.erase(Erasure{User: "cat"})
 	replyAndRead()
