@@ -23,7 +23,7 @@ func (m *manual) structSchema(o webhookdoc.Object) *schema {
 		if from := member.Tag.Get("from"); from != "" {
 			s.inherit(m.Schemas[from])
 		}
-		if member.Anonymous || !member.IsExported() {
+		if member.Anonymous || !member.IsExported() || member.Tag.Get("json") == "-" {
 			continue
 		}
 		name, options, _ := strings.Cut(member.Tag.Get("json"), ",")
