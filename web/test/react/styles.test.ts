@@ -109,7 +109,13 @@ describe.runIf(hasChromium)("the kit's styles", () => {
           ".qr-root, .qr-root :not(.qr-scroller *, .qr-sr-only *, path), .qr-item :not(.qr-meta *, path)",
           [...visible, "width", "height"],
         );
-      const alone = await kit();
+      // The picture and the dialog's list may still be loading.
+      let alone: string[] = [];
+      await expect
+        .poll(async () => String(alone) === String((alone = await kit())), {
+          interval: 300,
+        })
+        .toBe(true);
       await addSheet(sheets[name], where);
       const beside = new Set(await kit());
       expect(alone.filter((one) => !beside.has(one))).toEqual([]);
