@@ -55,7 +55,7 @@ func (w *credentials) revokedError() error {
 // presented a token. A client without a token would react to that code by retrying immediately and forever.
 func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (credentials, error) {
 	m := orEmpty(in.GetSessionMessage())
-	creds := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: m.GetR()}
+	creds := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: isReconnect(m)}
 	if creds.device == "" {
 		creds.device = m.GetDeviceToken()
 	}
@@ -63,7 +63,6 @@ func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (crede
 		creds.bitmap = max(0, m.GetConfigBitmap())
 	}
 	if m.GetSt() != "" {
-		creds.reconnect = m.R == nil || m.GetR() // old clients send a token without the reconnect flag
 		return s.identifyToken(ctx, creds, m.GetSt())
 	}
 	if creds.user == "" {

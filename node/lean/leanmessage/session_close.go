@@ -12,7 +12,7 @@ import (
 func (s *socket) closeSession(in *leanpb.GenericCommand) {
 	c := s.sessionOf(in)
 	if c == nil {
-		s.refuse(in, errNoSession(in))
+		s.refuse(in, s.errNoSession(in))
 		return
 	}
 	s.forget(c)

@@ -60,7 +60,7 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 			s.fatal(in, CodeInvalidOrigin)
 		case errors.Is(err, errReconnectLimit):
 			s.closeLater("the user comes back too often", reconnectDelay+time.Duration(mathrand.Int64N(int64(2*reconnectDelay))))
-		case isRetryable(err) && in.GetSessionMessage().GetR():
+		case isReconnect(in.GetSessionMessage()) && sessionCodes.failed(err).Code == CodeInternalError:
 			s.closeForRetry(err)
 		default:
 			s.refuse(in, sessionCodes.failed(err))
@@ -68,8 +68,14 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 	})
 }
 
-// closeForRetry closes the socket of a reconnecting client, which then retries. The client would treat an error reply
-// as the end of its session.
+// isReconnect reports whether an SDK has sent a session/open by itself, after a lost connection. Old clients send a
+// token without the reconnect flag.
+func isReconnect(m *leanpb.SessionCommand) bool {
+	return m.GetR() || m.GetSt() != "" && m.R == nil
+}
+
+// closeForRetry closes the socket of a reconnecting client, which then retries. It handles every failure that is the
+// server's own. After an error reply, the client would stay connected and never open its session again.
 func (s *socket) closeForRetry(err error) {
 	if busy, ok := errors.AsType[*wire.Error](err); ok && busy.RetryAfter > 0 {
 		// The protocol cannot ask a client to wait before it retries, so the close is delayed instead.

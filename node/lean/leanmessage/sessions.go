@@ -12,8 +12,12 @@ func ignore(_ context.Context, _ *client, _ *leanpb.GenericCommand, done func(*l
 	done(nil, nil)
 }
 
-// errNoSession returns the error for a command whose session is not open.
-func errNoSession(in *leanpb.GenericCommand) *Error {
+// errNoSession returns the error for a command whose session is not open. While [socket.closeLater] delays a reconnect,
+// the SDK counts as connected and sends the app's commands. They get a temporary error, because the session will return.
+func (s *socket) errNoSession(in *leanpb.GenericCommand) *Error {
+	if s.closing {
+		return errorf(CodeInternalError, "the session is reconnecting: try again")
+	}
 	return errorf(CodeSessionRequired, "no session of %q is open here", in.GetPeerId())
 }
 

@@ -152,7 +152,7 @@ func (s *socket) handleCommand(in *leanpb.GenericCommand) {
 	}
 	switch c := s.sessionOf(in); {
 	case c == nil:
-		s.refuse(in, errNoSession(in))
+		s.refuse(in, s.errNoSession(in))
 	case !known:
 		s.refuse(in, errorf(CodeUnparseable, "the command %s/%s is not known", in.GetCmd(), in.GetOp()))
 	default:
