@@ -32,6 +32,7 @@ type Chat struct {
 	Seed     uint64        // determines the schedule of all requests
 	Interval time.Duration // the report has a row for each interval; 0 means no rows
 	Search   *Search
+	Metrics  []string // the metrics address of each node, as HOST:PORT, for counting peer messages
 }
 
 // ChatData describes the users and conversations of a [Chat].
@@ -94,6 +95,10 @@ func (b Chat) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	r := &chatRun{Chat: b, target: t, set: newChatSet(b.Set, b.ChatData), bodies: newBodies(b.BodyBytes)}
 	defer r.close()
+	r.traffic.metrics = b.Metrics
+	if _, err := r.traffic.sample(ctx); err != nil { // a wrong address must not cost the time of the setup
+		return nil, err
+	}
 	rep := &ChatReport{Setting: where, Data: b.ChatData, Zipf: b.Zipf, Seed: b.Seed}
 	if rep.Found, err = r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
@@ -116,6 +121,7 @@ type chatRun struct {
 	users       []*chatUser // nil: not signed in
 	loads       uint64      // the number of loads run so far
 	disconnects atomic.Uint64
+	traffic     traffic
 }
 
 // setup finds or creates the data, and signs the users in.
@@ -127,7 +133,7 @@ func (r *chatRun) setup(ctx context.Context) (found bool, err error) {
 	r.target.progressf("signing in %d users", r.Users)
 	r.users = make([]*chatUser, r.Users)
 	return found, each(ctx, r.Users, 64, func(ctx context.Context, i int) (err error) {
-		r.users[i], err = r.target.signIn(ctx, i, r.set.user(i), func(error) { r.disconnects.Add(1) })
+		r.users[i], err = r.target.signIn(ctx, i, r.set.user(i), &r.traffic, func(error) { r.disconnects.Add(1) })
 		return err
 	})
 }
@@ -155,7 +161,10 @@ func (r *chatRun) close() {
 // previous load warmed.
 func (r *chatRun) measure(ctx context.Context, load Load) ChatFigures {
 	r.loads++
-	l := &chatLoad{chat: r.Chat, set: r.set, target: r.target, users: r.users, bodies: r.bodies, rng: rand.New(rand.NewPCG(r.Seed, r.loads))}
+	l := &chatLoad{
+		chat: r.Chat, set: r.set, target: r.target, users: r.users, bodies: r.bodies, traffic: &r.traffic,
+		rng: rand.New(rand.NewPCG(r.Seed, r.loads)),
+	}
 	before := r.disconnects.Load()
 	f := l.run(ctx, load)
 	f.Disconnects = r.disconnects.Load() - before

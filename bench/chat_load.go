@@ -23,13 +23,14 @@ const openAhead = 500 * time.Millisecond
 // chatLoad runs the chat workload at one rate. One goroutine plans and starts all requests, so the schedule depends
 // only on the seed.
 type chatLoad struct {
-	chat   Chat
-	set    chatSet
-	target Target
-	users  []*chatUser
-	bodies *bodies
-	tally  *chatTally
-	limit  int64 // the maximum of inFlight
+	chat    Chat
+	set     chatSet
+	target  Target
+	users   []*chatUser
+	bodies  *bodies
+	tally   *chatTally
+	traffic *traffic
+	limit   int64 // the maximum of inFlight
 
 	// Only the planning goroutine uses these fields.
 	rng     *rand.Rand
@@ -303,7 +304,7 @@ func (l *chatLoad) readHistory(ctx context.Context, number int) error {
 
 // loginOnce signs an offline user in, loads their chat list, and disconnects.
 func (l *chatLoad) loginOnce(ctx context.Context, user int) error {
-	u, err := l.target.signIn(ctx, user, l.set.user(user), nil)
+	u, err := l.target.signIn(ctx, user, l.set.user(user), l.traffic, nil)
 	if err == nil {
 		u.close()
 	}
@@ -345,6 +346,13 @@ func (l *chatLoad) run(ctx context.Context, load Load) ChatFigures {
 	if l.chat.Interval > 0 {
 		sampling.Go(func() { costs = sampleIntervals(ctx, l.target, l.tally) })
 	}
+	var counted trafficCount
+	sampling.Go(func() {
+		var err error
+		if counted, err = l.traffic.between(ctx, l.tally.from, l.tally.until); err != nil {
+			l.target.progressf("peer messages are not counted: %v", err)
+		}
+	})
 	sends := l.target.measure(ctx, load, l.set.BodyBytes, 1, func(responses context.Context, _ int, due time.Time, done func(error)) {
 		l.start(responses, due, done)
 		l.browse(ctx, due)
@@ -359,6 +367,8 @@ func (l *chatLoad) run(ctx context.Context, load Load) ChatFigures {
 	l.readers.Wait()
 	f := l.tally.sum(sends)
 	f.CursorsMissing, f.DiskPerMessage = cursors, sends.DiskBytes*float64(l.set.BodyBytes)
+	completed := max(sends.Completed*sends.Seconds, 1)
+	f.Frames, f.PeerMessages = counted.frames/completed, counted.peerMessages/completed
 	for i, cost := range costs {
 		f.Intervals = append(f.Intervals, l.tally.row(i))
 		f.Intervals[i].IntervalCost = cost

@@ -23,6 +23,8 @@ type ChatFigures struct {
 	Login          Percentiles `json:"login_ms"`
 	Disconnects    uint64      `json:"disconnects"` // connections that signed-in users lost; their clients reconnect
 	DiskPerMessage float64     `json:"disk_bytes_per_message"`
+	Frames         float64     `json:"client_frames_per_message"`           // all frames that the clients received, including responses and pongs
+	PeerMessages   float64     `json:"peer_messages_per_message,omitempty"` // between nodes, including their idle traffic; needs [Chat.Metrics]
 
 	Intervals []ChatInterval `json:"intervals,omitempty"`
 }
@@ -96,6 +98,11 @@ func (r *ChatReport) Print(w io.Writer) error {
 	if r.Known {
 		rows = append(rows, [2]string{"disk for a message", fmt.Sprintf("%.0f bytes written, on all nodes", r.DiskPerMessage)})
 	}
+	traffic := fmt.Sprintf("%.1f frames to clients", r.Frames)
+	if r.PeerMessages > 0 {
+		traffic += fmt.Sprintf(", %.1f peer messages", r.PeerMessages)
+	}
+	rows = append(rows, [2]string{"traffic for a message", traffic})
 	return printRows(w, "chat", append(rows, r.rows()...))
 }
 

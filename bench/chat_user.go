@@ -28,12 +28,12 @@ type chatUser struct {
 
 // signIn does what an app does when it starts: it subscribes to the user's log, which makes
 // them online, watches the chat list, and waits for its first page.
-func (t Target) signIn(ctx context.Context, i int, user wire.UserID, disconnected func(error)) (*chatUser, error) {
+func (t Target) signIn(ctx context.Context, i int, user wire.UserID, counted *traffic, disconnected func(error)) (*chatUser, error) {
 	ctx, cancel := context.WithTimeout(ctx, drainTimeout)
 	defer cancel()
 	u := &chatUser{listed: make(chan struct{}), views: map[wire.ConversationID]*chatView{}}
 	var err error
-	u.client, err = t.dial(ctx, i, user, manyPending, func(o *client.Options) {
+	u.client, err = t.dial(ctx, i, user, manyPending, counted.count, func(o *client.Options) {
 		o.Handlers.Chats = func(c client.ChatsChanged) { u.listChanged(c, time.Now()) }
 		o.Handlers.Disconnected = disconnected
 	})

@@ -124,11 +124,10 @@ func (f *flooder) flood(ctx context.Context, connection int) (err error) {
 			err = nil
 		}
 	}()
-	conn, closeDialer, err := f.dial(ctx, connection)
+	conn, err := f.dial(ctx, connection)
 	if err != nil {
 		return err
 	}
-	defer closeDialer()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseNormal, "") })()
 	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
 	token, err := client.SignToken(f.target.App, f.user, f.target.Key, time.Now(), 24*time.Hour)
@@ -184,11 +183,11 @@ func writeFrame(conn transport.Conn, frame *pb.ClientFrame) error {
 
 // dial opens a raw connection to a server. To parse the server's address, it starts a client and cancels that client's
 // first dial.
-func (f *flooder) dial(ctx context.Context, connection int) (conn transport.Conn, closeDialer func(), err error) {
+func (f *flooder) dial(ctx context.Context, connection int) (*serverConn, error) {
 	var server client.Server
 	parsing, stop := context.WithCancel(ctx)
 	defer stop()
-	_, err = f.target.dial(parsing, connection, f.user, func(o *client.Options) {
+	_, err := f.target.dial(parsing, connection, f.user, func(o *client.Options) {
 		o.Servers = o.Servers[:1]
 		o.Dialer = func(_ context.Context, s client.Server, _ *tls.Config) (transport.Conn, error) {
 			server = s
@@ -196,23 +195,8 @@ func (f *flooder) dial(ctx context.Context, connection int) (conn transport.Conn
 			return nil, context.Canceled
 		}
 	})
-	switch config := f.target.TLS; server.Scheme {
-	case "":
-		return nil, nil, err
-	case "quic":
-		if config == nil {
-			config = transport.ClientTLS(nil)
-		}
-		dialer, err := transport.NewQUICDialer(config) // the socket outlives the dial
-		if err != nil {
-			return nil, nil, err
-		}
-		if conn, err = dialer.Dial(ctx, server.Address); err != nil {
-			return nil, nil, errors.Join(err, dialer.Close())
-		}
-		return conn, func() { _ = dialer.Close() }, nil
-	default:
-		conn, err = transport.DialWebSocket(ctx, server.String(), config)
-		return conn, func() {}, err
+	if server.Scheme == "" {
+		return nil, err
 	}
+	return dialServer(ctx, server, f.target.TLS)
 }

@@ -95,12 +95,16 @@ func (t Target) memory(ctx context.Context) ([]node.Memory, error) {
 	return memory, nil
 }
 
+// deviceSilence is the value of [client.Options.Silence] in the clients for phones and browsers, which ping every 15 s
+// when idle. The Go client's default suits servers and bots. It pings every 4 s, which would inflate the nodes' costs.
+const deviceSilence = 10 * time.Second
+
 // dial signs a user in. The index i selects the first server to try, round-robin.
 func (t Target) dial(ctx context.Context, i int, user wire.UserID, more ...func(*client.Options)) (*client.Client, error) {
 	first := i % len(t.Servers)
 	o := client.Options{
 		Servers: slices.Concat(t.Servers[first:], t.Servers[:first]), App: t.App, Key: t.Key, TLS: t.TLS, User: user,
-		Agent: "quorate-bench", AttemptTimeout: 10 * time.Second,
+		Agent: "quorate-bench", AttemptTimeout: 10 * time.Second, Silence: deviceSilence,
 	}
 	for _, change := range more {
 		change(&o)

@@ -22,6 +22,7 @@ var layers = map[string]int{
 	"bench":                                     22,
 	"bench/internal/chatload":                   22,
 	"bench/internal/reconnect":                  22,
+	"bench/internal/scrape":                     1,
 	"bench/lean":                                8,
 	"bench/lossy":                               22,
 	"client":                                    7,

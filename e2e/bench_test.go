@@ -198,17 +198,18 @@ func TestBench(t *testing.T) {
 		for _, found := range []bool{false, true} {
 			var f struct {
 				figures
-				Found      bool `json:"found"`
-				Deliveries int  `json:"deliveries"`
-				Reads      int  `json:"history_reads"`
-				Logins     int  `json:"logins"`
+				Found      bool    `json:"found"`
+				Deliveries int     `json:"deliveries"`
+				Reads      int     `json:"history_reads"`
+				Logins     int     `json:"logins"`
+				Frames     float64 `json:"client_frames_per_message"`
 				Intervals  []struct {
 					StateBytes int `json:"state_disk_bytes"`
 				} `json:"intervals"`
 			}
 			set = benchSet(t, c, &f, set, shortly("chat", "--users", "12", "--conversations", "60", "--rate", "50", "--interval", "2500ms",
 				"--reads", "0.3", "--logins", "0.2")...)
-			if f.Found != found || f.Deliveries == 0 || f.Reads == 0 || f.Logins == 0 || len(f.Intervals) != 2 || f.Intervals[1].StateBytes == 0 {
+			if f.Found != found || f.Deliveries == 0 || f.Reads == 0 || f.Logins == 0 || f.Frames < 1 || len(f.Intervals) != 2 || f.Intervals[1].StateBytes == 0 {
 				t.Errorf("%+v; want the set to be found: %v", f, found)
 			}
 		}

@@ -25,6 +25,7 @@ type benchChatCmd struct {
 	Warmup        time.Duration `help:"Warm-up time at each rate, which is not measured." default:"15s"`
 	Duration      time.Duration `help:"Measurement time at each rate." default:"30s"`
 	Interval      time.Duration `help:"With --rate: also report a row for each interval of this length." default:"0s"`
+	Metrics       []string      `help:"The metrics address of every node, separated by commas. With them, the report counts messages between nodes." placeholder:"HOST:PORT"`
 	SearchFrom    float64       `help:"Without --rate: the starting rate." default:"500"`
 	SearchP99     time.Duration `name:"search-p99" help:"Without --rate: the highest delivery p99 at which a step counts as sustained." default:"100ms"`
 }
@@ -46,7 +47,7 @@ func (c *benchChatCmd) Run(ctx context.Context, e *env) error {
 		ChatData: bench.ChatData{
 			Users: c.Users, Population: c.Population, Conversations: c.Conversations, Online: c.Online, Messages: c.Messages, BodyBytes: c.Body,
 		},
-		Set: c.Set, Zipf: c.Zipf, Reads: c.Reads, Logins: c.Logins, Seed: c.Seed, Interval: c.Interval,
+		Set: c.Set, Zipf: c.Zipf, Reads: c.Reads, Logins: c.Logins, Seed: c.Seed, Interval: c.Interval, Metrics: c.Metrics,
 	}
 	if c.Rate == 0 {
 		b.Search = &bench.Search{From: c.SearchFrom, P99: c.SearchP99, Limit: c.Limit, Warmup: c.Warmup, Duration: c.Duration}
