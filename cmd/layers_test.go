@@ -135,6 +135,7 @@ var layers = map[string]int{
 	"node/files":                                12,
 	"node/files/playtime":                       1,
 	"node/files/s3test":                         1,
+	"node/files/ststest":                        1,
 	"node/files/thumbnail":                      1,
 	"node/gate":                                 6,
 	"node/holding":                              7,

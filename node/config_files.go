@@ -15,9 +15,11 @@ type Files struct {
 	S3         string `toml:"s3,omitempty" default:"none" help:"The store's endpoint, such as https://s3.example.org."`
 	Bucket     string `toml:"bucket,omitempty" default:"none" help:"The bucket, which must exist. Required with files.s3."`
 	Region     string `toml:"region,omitempty" default:"detected" help:"The store's region. Without it, the node uses the region that the store or the endpoint names, or else us-east-1."`
-	AccessKey  string `toml:"access_key,omitempty" default:"none" help:"The access key id. Required with files.s3."`
-	SecretKey  string `toml:"secret_key,omitempty" default:"none" help:"The secret access key. Required with files.s3."`
+	AccessKey  string `toml:"access_key,omitempty" default:"none" help:"The access key id. Required with files.s3, unless files.web_identity is set."`
+	SecretKey  string `toml:"secret_key,omitempty" default:"none" help:"The secret access key. Required with files.s3, unless files.web_identity is set."`
 	Addressing string `toml:"addressing,omitempty" default:"auto" help:"The style of the bucket's URLs: auto, path, virtual or domain."`
+
+	WebIdentity bool `toml:"web_identity,omitempty" default:"false" help:"Use a web identity, such as a Kubernetes service account, in place of the keys. Each node and edge reads its own from AWS_ROLE_ARN and AWS_WEB_IDENTITY_TOKEN_FILE."`
 }
 
 func (f Files) validate() error {
@@ -28,8 +30,8 @@ func (f Files) validate() error {
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.Path != "" && u.Path != "/" {
 		return fmt.Errorf("files.s3 is %q, want a URL such as https://s3.example.org", f.S3)
 	}
-	if f.Bucket == "" || f.AccessKey == "" || f.SecretKey == "" {
-		return errors.New("files wants bucket, access_key and secret_key beside s3")
+	if err := f.validateAccess(); err != nil {
+		return err
 	}
 	if err := objectstore.CheckAddressing(f.S3, f.Addressing); err != nil {
 		return fmt.Errorf("files.%w", err)
@@ -37,6 +39,16 @@ func (f Files) validate() error {
 	return nil
 }
 
+func (f Files) validateAccess() error {
+	switch {
+	case f.Bucket == "" || !f.WebIdentity && (f.AccessKey == "" || f.SecretKey == ""):
+		return errors.New("files wants bucket, access_key and secret_key beside s3, or web_identity in place of the keys")
+	case f.WebIdentity && f.AccessKey+f.SecretKey != "":
+		return errors.New("files.web_identity replaces access_key and secret_key: remove it, or them")
+	}
+	return nil
+}
+
 func (f Files) s3() files.S3Options {
-	return files.S3Options{URL: f.S3, Bucket: f.Bucket, Region: f.Region, AccessKey: f.AccessKey, SecretKey: f.SecretKey, Addressing: f.Addressing}
+	return files.S3Options{URL: f.S3, Bucket: f.Bucket, Region: f.Region, AccessKey: f.AccessKey, SecretKey: f.SecretKey, WebIdentity: f.WebIdentity, Addressing: f.Addressing}
 }

@@ -115,7 +115,7 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 // AfterApply warns about unknown QUORATE_ variables. They are not errors, because scripts might define their own
 // variables with that prefix.
 func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
-	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
+	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING", "QUORATE_S3_WEB_IDENTITY"}
 	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE", downloadHeadersVariable)
 	for _, flag := range ctx.Selected().Flags {
 		known = append(known, variableOf(flag.Name), variableOf(flag.Name)+fileSuffix)

@@ -37,6 +37,11 @@ func TestHelmPlatformValues(t *testing.T) {
 			`priorityClassName: "important"`, `serviceAccountName: "quorate-storage"`, "AWS_SECRET_ACCESS_KEY", `"claimName":"archive"`, `"mountPath":"/archive"`, `secretName: "backup-passphrase"`, "QUORATE_KUBERNETES_NODE",
 		}, nil},
 		{edge + platform, []string{"tier: front", `serviceAccountName: "existing"`, "MACHINE", `"mountPath":"/roots"`, "automountServiceAccountToken: false"}, []string{"backup-passphrase", "maxSkew", "AWS_"}},
+		{storage + "--set storage.webIdentity.role=arn:a,storage.webIdentity.stsEndpoint=https://sts.test,storage.webIdentity.audience=store", []string{
+			`serviceAccountName: "quorate-storage"`, `value: "arn:a"`, `value: "https://sts.test"`, `audience: "store"`, `value: "/etc/quorate/web-identity/token"`, "mountPath: /etc/quorate/web-identity,",
+		}, []string{"QUORATE_S3_WEB_IDENTITY"}},
+		{edge + "--set storage.webIdentity.role=arn:a", nil, []string{"AWS_", "web-identity"}},
+		{edge + "--set edge.webIdentity.role=arn:b", []string{`serviceAccountName: "quorate-edge"`, `value: "arn:b"`, `audience: "sts.amazonaws.com"`, "mountPath: /etc/quorate/web-identity,"}, []string{"_STS"}},
 		{`--set storage.podLabels.app\.kubernetes\.io/component=edge`, []string{"the chart sets the label app.kubernetes.io/component"}, nil},
 		{"--set edge.serviceAccount.name=a,edge.serviceAccount.annotations.b=c", []string{"are for an account that the chart creates"}, nil},
 		{"--set storage.zoneSpread=always", []string{"zoneSpread"}, []string{"kind:"}},

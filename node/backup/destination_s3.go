@@ -2,11 +2,13 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/node/internal/shards/objectstore"
@@ -25,8 +27,17 @@ func newBucket(where string, getenv func(string) string, transport http.RoundTri
 		URL: getenv("AWS_ENDPOINT_URL"), Bucket: name, Region: getenv("AWS_REGION"), Addressing: getenv("QUORATE_S3_ADDRESSING"),
 		AccessKey: getenv("AWS_ACCESS_KEY_ID"), SecretKey: getenv("AWS_SECRET_ACCESS_KEY"), SessionToken: getenv("AWS_SESSION_TOKEN"), Transport: transport,
 	}
-	if u, err := url.Parse(o.URL); err != nil || u.Host == "" || o.AccessKey == "" || o.SecretKey == "" {
-		return nil, errors.New("s3:// needs AWS_ENDPOINT_URL, such as https://s3.example.org, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment")
+	webIdentity, err := strconv.ParseBool(cmp.Or(getenv("QUORATE_S3_WEB_IDENTITY"), "false"))
+	switch u, urlErr := url.Parse(o.URL); {
+	case err != nil:
+		return nil, errors.New("QUORATE_S3_WEB_IDENTITY: expected true or false")
+	case urlErr != nil || u.Host == "" || !webIdentity && (o.AccessKey == "" || o.SecretKey == ""):
+		return nil, errors.New("s3:// needs AWS_ENDPOINT_URL, such as https://s3.example.org, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment, " +
+			"or QUORATE_S3_WEB_IDENTITY=true in place of the keys")
+	case webIdentity && o.AccessKey+o.SecretKey != "":
+		return nil, errors.New("QUORATE_S3_WEB_IDENTITY replaces AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: unset it, or them")
+	case webIdentity:
+		o.WebIdentity = getenv
 	}
 	store, err := objectstore.Open(o)
 	if err != nil {

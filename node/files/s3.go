@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -18,6 +19,8 @@ import (
 const (
 	// linkTTL is how long a signed download URL is valid.
 	linkTTL = time.Hour
+	// minLinkTTL is how long it is valid at least, with temporary credentials. Caches keep a redirect to it for 30 minutes.
+	minLinkTTL = 35 * time.Minute
 	// partBytes is the part size for uploads that pass through a node. One part is held in memory at a time.
 	partBytes = 5 << 20
 	// smallBytes is the size below which a file goes to the bucket in one request.
@@ -51,6 +54,9 @@ type S3Options struct {
 	// fallback.
 	Region               string
 	AccessKey, SecretKey string
+	// WebIdentity replaces the keys by temporary credentials for the role and the token that this process's environment
+	// names: see docs/operations/object-stores.md.
+	WebIdentity bool `json:",omitempty"`
 	// Addressing is "auto" (the default), "path", "virtual" or "domain": see docs/operations/object-stores.md.
 	Addressing string
 	// Transport carries the node's own requests. Default: the network.
@@ -60,9 +66,13 @@ type S3Options struct {
 // NewS3 returns a store that writes new files to a bucket. Files that are already on the nodes' disks are still read
 // through the parameter disks. NewS3 does not connect to the bucket.
 func NewS3(disks *Cluster, o S3Options) (*S3, error) {
-	bucket, err := objectstore.Open(objectstore.Options{
+	options := objectstore.Options{
 		URL: o.URL, Bucket: o.Bucket, Region: o.Region, Addressing: o.Addressing, AccessKey: o.AccessKey, SecretKey: o.SecretKey, Attempts: 3, Transport: o.Transport,
-	})
+	}
+	if o.WebIdentity {
+		options.WebIdentity = os.Getenv
+	}
+	bucket, err := objectstore.Open(options)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +92,7 @@ func (s *S3) bucketOf(c Content) (*objectstore.Bucket, error) {
 func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, Content, error) {
 	link, err := s.bucket.SignUpload(ctx, at.key(), life)
 	if err != nil {
-		return "", Content{}, err
+		return "", Content{}, bucketError(ctx, s.bucket, s.name, err)
 	}
 	return link, Content{Bucket: s.name}, nil
 }
@@ -95,7 +105,8 @@ func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, C
 // img, audio and video elements, but never open an attachment as a page.
 //
 // Sometimes the right type is essential: for HEAD requests, and for SVG, which browsers do not recognise by its
-// content. In those cases Link returns no URL for such a store, and the node serves the file itself.
+// content. In those cases Link returns no URL for such a store, and the node serves the file itself. It also
+// does so if temporary credentials would expire too soon for a link.
 func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string, error) {
 	if c.Bucket == "" {
 		return "", nil
@@ -104,7 +115,7 @@ func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string,
 	if err != nil {
 		return "", err
 	}
-	download := objectstore.Download{Method: how.Method, Type: how.Type, Disposition: how.Disposition}
+	download := objectstore.Download{Method: how.Method, Type: how.Type, Disposition: how.Disposition, MinTTL: minLinkTTL}
 	if !bucket.OverridesType() {
 		if how.Method == http.MethodHead || how.Type == "image/svg+xml" {
 			return "", nil
@@ -114,7 +125,11 @@ func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string,
 			download.Disposition += ";" + parameters
 		}
 	}
-	return bucket.SignDownload(ctx, at.key(), linkTTL, download)
+	link, err := bucket.SignDownload(ctx, at.key(), linkTTL, download)
+	if errors.Is(err, objectstore.ErrWebIdentity) {
+		return "", nil // Watch reports the cause
+	}
+	return link, err
 }
 
 // Put implements Store, for the clients that send a file to a node.
@@ -238,6 +253,8 @@ func (s *S3) checkBucket(ctx context.Context) string {
 		return ""
 	}
 	switch status, advice := objectstore.Status(err), s.bucket.Advice(err); {
+	case errors.Is(err, objectstore.ErrWebIdentity):
+		return err.Error()
 	case advice != "":
 		return advice
 	case status == http.StatusNotFound:

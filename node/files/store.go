@@ -38,8 +38,8 @@ type Store interface {
 	Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error)
 
 	// Begin returns a URL to which the client can upload directly, and the initial Content for the file's object. The
-	// parameter `life` is how long the URL is valid. If the URL is empty, the client uploads to a node, which calls
-	// Put.
+	// parameter `life` is how long the URL is valid at most. If the URL is empty, the client uploads to a node, which
+	// calls Put.
 	Begin(ctx context.Context, at Place, life time.Duration) (url string, c Content, err error)
 	// Link returns a short-lived URL from which the client can download directly. If the URL is empty, a node serves
 	// the file with Open.

@@ -63,6 +63,9 @@ storage:
   topologySpreadConstraints: []
   # Name an existing account, or let the chart create one. Annotations imply create.
   serviceAccount: {name: "", create: false, annotations: {}}
+  # With a role, the pods get a token of their service account for buckets. QUORATE_S3_WEB_IDENTITY and
+  # QUORATE_FILES_WEB_IDENTITY in env turn its use on. See docs/operations/object-stores.md.
+  webIdentity: {role: "", audience: sts.amazonaws.com, stsEndpoint: ""}
   # In Kubernetes' own form, so a variable can have valueFrom.
   extraEnv: []
   extraVolumes: []
@@ -88,6 +91,8 @@ edge:
   affinity: {}
   topologySpreadConstraints: []
   serviceAccount: {name: "", create: false, annotations: {}}
+  # Only for files in a bucket. Give this role no access to the backups.
+  webIdentity: {role: "", audience: sts.amazonaws.com, stsEndpoint: ""}
   extraEnv: []
   extraVolumes: []
   extraVolumeMounts: []

@@ -98,7 +98,7 @@ func beginFile(q *request) (any, error) {
 	id, served := q.newFile(f)
 	uploadURL, content, err := q.host.Files().Begin(q.ctx(), files.Place{App: q.app.ID, ID: id}, files.UploadLife)
 	if err != nil {
-		return nil, err
+		return nil, storeFailed(err)
 	}
 	if err := q.newUpload().beginWithToken(f.Meta, uploadURL != ""); err != nil {
 		return nil, err
@@ -185,11 +185,13 @@ func storeFile(q *request) (any, error) {
 // that content.
 func (q *request) storeContent(at files.Place, f *fileSpec) (made *data.Object, size int64, err error) {
 	_, content, err := q.host.Files().Begin(q.ctx(), at, files.UploadLife)
-	if err == nil && content.Bucket != "" {
-		made, err = q.createPendingFile(at.ID, f, content, time.UnixMilli(q.host.Millis()).Add(files.UploadLife))
-	}
 	if err != nil {
-		return nil, 0, err
+		return nil, 0, storeFailed(err)
+	}
+	if content.Bucket != "" {
+		if made, err = q.createPendingFile(at.ID, f, content, time.UnixMilli(q.host.Millis()).Add(files.UploadLife)); err != nil {
+			return nil, 0, err
+		}
 	}
 	got, err := q.handler.contents.put(q.http, at, q.newUpload())
 	if err != nil {

@@ -41,13 +41,28 @@ namespace: {{ .Release.Namespace | quote }}
 {{- define "quorate.serviceAccount" -}}
 {{- $root := first . }}{{ $role := get $root.Values (last .) }}{{ $account := default dict $role.serviceAccount }}
 {{- if $account.name }}{{ $account.name }}
-{{- else if or $account.create $account.annotations $role.zoneFromNode }}{{ include "quorate.name" $root }}-{{ last . }}
+{{- else if or $account.create $account.annotations $role.zoneFromNode (dig "webIdentity" "role" "" $role) }}{{ include "quorate.name" $root }}-{{ last . }}
 {{- end }}
 {{- end }}
 
 {{/* Further items of a list. It takes a list: the indentation, and the items. */}}
 {{- define "quorate.items" -}}
 {{- range last . }}{{ print "- " (toJson .) | nindent (first $) }}{{ end }}
+{{- end }}
+
+{{/* The volume with the token for buckets, and its mount, as further items of a list. They take the values of a role. */}}
+{{- define "quorate.webIdentityVolume" -}}
+{{- if dig "webIdentity" "role" "" . }}
+        - name: web-identity
+          projected:
+            sources:
+              - serviceAccountToken: {path: token, audience: {{ dig "webIdentity" "audience" "sts.amazonaws.com" . | quote }}, expirationSeconds: 3600}
+{{- end }}
+{{- end }}
+{{- define "quorate.webIdentityMount" -}}
+{{- if dig "webIdentity" "role" "" . }}
+            - {name: web-identity, mountPath: /etc/quorate/web-identity, readOnly: true}
+{{- end }}
 {{- end }}
 
 {{- define "quorate.secret" -}}
@@ -145,6 +160,10 @@ env:
   {{- /* The directory is below the volume's root, whose permissions belong to Kubernetes. */}}
   {{- $env := dict "QUORATE_DIR" "/var/lib/quorate/node" "QUORATE_TLS_PLAIN_CLIENTS" (toString (not $tls)) }}
   {{- if $values.metrics }}{{ $_ := set $env "QUORATE_LISTEN_METRICS" ":7403" }}{{ end }}
+  {{- with dig "webIdentity" "role" "" $role }}
+    {{- $_ := set $env "AWS_ROLE_ARN" . }}{{ $_ := set $env "AWS_WEB_IDENTITY_TOKEN_FILE" "/etc/quorate/web-identity/token" }}
+  {{- end }}
+  {{- with dig "webIdentity" "stsEndpoint" "" $role }}{{ $_ := set $env "AWS_ENDPOINT_URL_STS" . }}{{ end }}
   {{- range $name, $value := mergeOverwrite $env $values.env $role.env }}
   - name: {{ $name }}
     value: {{ ternary $value (toJson $value) (kindIs "string" $value) | quote }}

@@ -59,6 +59,7 @@ spec:
             {{- if .Values.edge.tlsSecret }}
             - {name: tls, mountPath: /etc/quorate/tls, readOnly: true}
             {{- end }}
+            {{- include "quorate.webIdentityMount" .Values.edge }}
             {{- include "quorate.items" (list 12 .Values.edge.extraVolumeMounts) }}
       volumes:
         - {name: data, emptyDir: {medium: Memory}}
@@ -66,4 +67,5 @@ spec:
         {{- with .Values.edge.tlsSecret }}
         - {name: tls, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
         {{- end }}
+        {{- include "quorate.webIdentityVolume" .Values.edge }}
         {{- include "quorate.items" (list 8 .Values.edge.extraVolumes) }}

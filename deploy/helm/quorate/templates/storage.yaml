@@ -96,12 +96,14 @@ spec:
             {{- if $passphrase }}
             - {name: backup, mountPath: /etc/quorate/backup, readOnly: true}
             {{- end }}
+            {{- include "quorate.webIdentityMount" .Values.storage }}
             {{- include "quorate.items" (list 12 .Values.storage.extraVolumeMounts) }}
       volumes:
         - {name: tmp, emptyDir: {}}
         {{- with $passphrase }}
         - {name: backup, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
         {{- end }}
+        {{- include "quorate.webIdentityVolume" .Values.storage }}
         {{- include "quorate.items" (list 8 .Values.storage.extraVolumes) }}
   volumeClaimTemplates:
     - metadata:

@@ -1,7 +1,8 @@
 // Package objectstore opens a bucket of an S3-compatible store, for files and for backups. It hides
 // how vendors differ in addressing, regions, uploads, listing and signed downloads.
 //
-// Only the keys in [Options] are used: no credential file or instance metadata service is read.
+// Only the keys or the web identity that [Options] names are used: no credential file or instance metadata service is
+// read.
 package objectstore
 
 import (
@@ -29,6 +30,9 @@ type Options struct {
 	// Addressing is one of [Auto], [Path], [Virtual] and [Domain]. Empty means Auto.
 	Addressing                         string
 	AccessKey, SecretKey, SessionToken string
+	// WebIdentity, if not nil, replaces the keys by temporary credentials. It looks up the variables that name the
+	// role, the token's file and the token service. It must read this process's environment, never remote input.
+	WebIdentity func(variable string) string
 
 	Attempts  int               // maximum attempts for each request; default: 10
 	Transport http.RoundTripper // nil selects the default transport
@@ -43,8 +47,9 @@ type Bucket struct {
 
 // storeClient holds the state that all buckets of one store share.
 type storeClient struct {
-	options  Options
-	endpoint endpoint
+	options   Options
+	endpoint  endpoint
+	temporary *temporaryCredentials // nil with static keys
 
 	mu        sync.Mutex
 	client    *minio.Client
@@ -53,8 +58,12 @@ type storeClient struct {
 	confirmed bool // the region is known, and needs no further discovery
 }
 
-// probeTimeout bounds the request that discovers the region.
-const probeTimeout = 5 * time.Second
+const (
+	// probeTimeout bounds the request that discovers the region.
+	probeTimeout = 5 * time.Second
+	// minUploadTTL is the time that a client has at least to begin an upload.
+	minUploadTTL = 5 * time.Minute
+)
 
 // Open returns a bucket. It does not connect.
 func Open(o Options) (*Bucket, error) {
@@ -63,6 +72,13 @@ func Open(o Options) (*Bucket, error) {
 		return nil, err
 	}
 	s := &storeClient{options: o, endpoint: e, region: cmp.Or(o.Region, e.region, "us-east-1"), confirmed: o.Region != "" || e.fixedRegion}
+	if o.WebIdentity != nil {
+		identity, err := newWebIdentity(o.WebIdentity, o.URL, s.region, o.Transport)
+		if err != nil {
+			return nil, err
+		}
+		s.temporary = &temporaryCredentials{fetch: identity.assumeRole}
+	}
 	if s.client, err = s.newClient(s.region); err != nil {
 		return nil, fmt.Errorf("use the S3 store at %s: %w", o.URL, err)
 	}
@@ -71,8 +87,12 @@ func Open(o Options) (*Bucket, error) {
 
 func (s *storeClient) newClient(region string) (*minio.Client, error) {
 	o := s.options
+	creds := credentials.NewStaticV4(o.AccessKey, o.SecretKey, o.SessionToken)
+	if s.temporary != nil {
+		creds = credentials.New(s.temporary)
+	}
 	return minio.New(s.endpoint.host, &minio.Options{
-		Creds: credentials.NewStaticV4(o.AccessKey, o.SecretKey, o.SessionToken), Secure: s.endpoint.secure, Region: region,
+		Creds: creds, Secure: s.endpoint.secure, Region: region,
 		BucketLookup: s.endpoint.lookup, MaxRetries: o.Attempts, Transport: o.Transport,
 	})
 }
@@ -88,13 +108,22 @@ func (b *Bucket) Sibling(name string) (*Bucket, error) {
 	return &Bucket{b.storeClient, name}, nil
 }
 
-// connect returns a client for the bucket's region. If the region is not confirmed yet, it first sends a request to
-// discover it.
+// connect returns a client for an operation that begins now.
+func (s *storeClient) connect(ctx context.Context) (*minio.Client, error) {
+	if s.temporary != nil {
+		if _, err := s.temporary.get(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return s.regionalClient(ctx, false), nil
+}
+
+// regionalClient returns a client for the bucket's region. If the region is not confirmed yet, it first sends a
+// request to discover it.
 //
-// If signing is true, the caller only signs a URL, which needs no connection. In that case connect skips the discovery
-// request if an earlier discovery request has finished, even without success. So URLs can be signed while the store is
-// down.
-func (s *storeClient) connect(ctx context.Context, signing bool) *minio.Client {
+// If signing is true, the caller only signs a URL, which needs no connection. In that case the discovery request
+// is skipped if an earlier one has finished, even without success. So URLs can be signed while the store is down.
+func (s *storeClient) regionalClient(ctx context.Context, signing bool) *minio.Client {
 	s.mu.Lock()
 	client, known := s.client, s.confirmed || signing && s.probed
 	s.mu.Unlock()
@@ -128,10 +157,19 @@ func otherRegion(err error) string {
 }
 
 // Check tests access by listing one object. Unlike [Bucket.Exists], it returns the store's reason for an error: Exists
-// uses HEAD, whose response has no body.
+// uses HEAD, whose response has no body. Check also fails if temporary credentials still work but cannot be refreshed.
 func (b *Bucket) Check(ctx context.Context) error {
+	client, err := b.connect(ctx)
+	if err != nil {
+		return err
+	}
+	if b.temporary != nil {
+		if err := b.temporary.lastError(); err != nil {
+			return err
+		}
+	}
 	options := minio.ListObjectsOptions{MaxKeys: 1, Recursive: true, UseV1: b.endpoint.listsV1}
-	for o := range b.connect(ctx, false).ListObjectsIter(ctx, b.name, options) {
+	for o := range client.ListObjectsIter(ctx, b.name, options) {
 		return b.explain(o.Err)
 	}
 	return ctx.Err()
@@ -139,7 +177,11 @@ func (b *Bucket) Check(ctx context.Context) error {
 
 // Exists reports whether the bucket exists. The access key needs permission to list the bucket.
 func (b *Bucket) Exists(ctx context.Context) (bool, error) {
-	exists, err := b.connect(ctx, false).BucketExists(ctx, b.name)
+	client, err := b.connect(ctx)
+	if err != nil {
+		return false, err
+	}
+	exists, err := client.BucketExists(ctx, b.name)
 	return exists, b.explain(err)
 }
 
@@ -155,7 +197,11 @@ type Upload struct {
 
 // Put stores an object.
 func (b *Bucket) Put(ctx context.Context, key string, u Upload) error {
-	_, err := b.connect(ctx, false).PutObject(ctx, b.name, key, u.Body, u.Size, minio.PutObjectOptions{
+	client, err := b.connect(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = client.PutObject(ctx, b.name, key, u.Body, u.Size, minio.PutObjectOptions{
 		PartSize: u.PartSize, ContentType: u.Type, DisableContentSha256: b.endpoint.plainUploads, SendContentMd5: b.endpoint.plainUploads,
 	})
 	return b.explain(err)
@@ -163,7 +209,11 @@ func (b *Bucket) Put(ctx context.Context, key string, u Upload) error {
 
 // Open returns a reader of an object. It first makes one request to check that the object exists.
 func (b *Bucket) Open(ctx context.Context, key string) (io.ReadSeekCloser, error) {
-	o, err := b.connect(ctx, false).GetObject(ctx, b.name, key, minio.GetObjectOptions{})
+	client, err := b.connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	o, err := client.GetObject(ctx, b.name, key, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, b.explain(err)
 	}
@@ -176,7 +226,11 @@ func (b *Bucket) Open(ctx context.Context, key string) (io.ReadSeekCloser, error
 
 // Read returns the first limit bytes of an object.
 func (b *Bucket) Read(ctx context.Context, key string, limit int64) ([]byte, error) {
-	o, err := b.connect(ctx, false).GetObject(ctx, b.name, key, minio.GetObjectOptions{})
+	client, err := b.connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	o, err := client.GetObject(ctx, b.name, key, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, b.explain(err)
 	}
@@ -188,8 +242,13 @@ func (b *Bucket) Read(ctx context.Context, key string, limit int64) ([]byte, err
 // Keys lists the keys that begin with a prefix. An error ends the list.
 func (b *Bucket) Keys(ctx context.Context, prefix string) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
+		client, err := b.connect(ctx)
+		if err != nil {
+			yield("", err)
+			return
+		}
 		options := minio.ListObjectsOptions{Prefix: prefix, Recursive: true, UseV1: b.endpoint.listsV1}
-		for o := range b.connect(ctx, false).ListObjectsIter(ctx, b.name, options) {
+		for o := range client.ListObjectsIter(ctx, b.name, options) {
 			if !yield(o.Key, b.explain(o.Err)) || o.Err != nil {
 				return
 			}
@@ -202,12 +261,21 @@ func (b *Bucket) Keys(ctx context.Context, prefix string) iter.Seq2[string, erro
 
 // Delete removes one object. There is no batch form: vendors disagree on the checksum that DeleteObjects needs.
 func (b *Bucket) Delete(ctx context.Context, key string) error {
-	return b.explain(b.connect(ctx, false).RemoveObject(ctx, b.name, key, minio.RemoveObjectOptions{}))
+	client, err := b.connect(ctx)
+	if err != nil {
+		return err
+	}
+	return b.explain(client.RemoveObject(ctx, b.name, key, minio.RemoveObjectOptions{}))
 }
 
-// SignUpload returns a URL to which anyone can PUT the object, with any headers, until it expires.
+// SignUpload returns a URL to which anyone can PUT the object, with any headers, until it expires. With temporary
+// credentials it may expire before ttl, but lasts at least [minUploadTTL].
 func (b *Bucket) SignUpload(ctx context.Context, key string, ttl time.Duration) (string, error) {
-	return signed(b.connect(ctx, true).PresignedPutObject(ctx, b.name, key, ttl))
+	ttl, err := b.signableFor(ctx, ttl, minUploadTTL)
+	if err != nil {
+		return "", err
+	}
+	return signed(b.regionalClient(ctx, true).PresignedPutObject(ctx, b.name, key, ttl))
 }
 
 // OverridesType reports whether a signed download may set the Content-Type. If not, the store sends the type that the
@@ -219,15 +287,37 @@ type Download struct {
 	Method      string
 	Type        string // must be empty unless [Bucket.OverridesType]
 	Disposition string
+	MinTTL      time.Duration // with temporary credentials the URL may expire early, but not before this time
 }
 
 // SignDownload returns a URL from which anyone can read the object until it expires.
 func (b *Bucket) SignDownload(ctx context.Context, key string, ttl time.Duration, d Download) (string, error) {
+	ttl, err := b.signableFor(ctx, ttl, d.MinTTL)
+	if err != nil {
+		return "", err
+	}
 	query := url.Values{"response-content-disposition": {d.Disposition}}
 	if d.Type != "" {
 		query.Set("response-content-type", d.Type)
 	}
-	return signed(b.connect(ctx, true).Presign(ctx, d.Method, b.name, key, ttl, query))
+	return signed(b.regionalClient(ctx, true).Presign(ctx, d.Method, b.name, key, ttl, query))
+}
+
+// signableFor shortens a URL's ttl to the life of temporary credentials, because the store refuses the URL once they
+// have expired. It fails if less than minTTL would be left.
+func (s *storeClient) signableFor(ctx context.Context, ttl, minTTL time.Duration) (time.Duration, error) {
+	if s.temporary == nil {
+		return ttl, nil
+	}
+	value, err := s.temporary.get(ctx)
+	if err != nil {
+		return 0, err
+	}
+	left := remaining(value)
+	if left < min(ttl, minTTL) {
+		return 0, cmp.Or(s.temporary.lastError(), fmt.Errorf("%w: the credentials expire too soon to sign a URL: let the role's sessions last an hour", ErrWebIdentity))
+	}
+	return min(ttl, left), nil
 }
 
 func signed(u *url.URL, err error) (string, error) {
