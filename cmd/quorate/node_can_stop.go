@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -25,6 +26,9 @@ func (nodeCanStopCmd) Help() string {
 Example: quorate node can-stop n2 --wait 10m && ssh n2 sudo systemctl restart quorate`
 }
 
+// errTooFewNodes ends the wait at once, because the check can never pass.
+var errTooFewNodes = errors.New("the cluster has fewer than three storage nodes, so it pauses whenever one stops: restart the node without this check, or add nodes first")
+
 // Run checks whether the node may stop.
 func (c *nodeCanStopCmd) Run(ctx context.Context, e *env) error {
 	if c.Wait < 0 {
@@ -39,7 +43,7 @@ func (c *nodeCanStopCmd) Run(ctx context.Context, e *env) error {
 			return err
 		case err == nil:
 			err = fmt.Errorf("node %s must not stop: %s", c.Name, problem)
-		case isFinal(err):
+		case isFinal(err), errors.Is(err, errTooFewNodes):
 			return err
 		}
 		if !time.Now().Before(deadline) {
@@ -62,6 +66,9 @@ func (c *nodeCanStopCmd) sample(ctx context.Context, e *env) ([]quorum.Group, er
 	}
 	if !slices.ContainsFunc(slices.Concat(s.Nodes, s.Edges), func(n node.ProcessStatus) bool { return n.ID == c.Name }) {
 		return nil, misused(`the cluster has no node %s: "quorate node list" shows the names`, c.Name)
+	}
+	if len(s.Nodes) < 3 && slices.Contains(s.Meta.Voters, c.Name) {
+		return nil, errTooFewNodes
 	}
 	return s.RaftGroups(), nil
 }

@@ -25,3 +25,15 @@ func TestCanStop(t *testing.T) {
 		}
 	}
 }
+
+func TestCanStopDoesNotWaitForASingleNode(t *testing.T) {
+	url := serveAdmin(t, func(*http.Request) any {
+		s := statusOf(3, 3, "")
+		s.Nodes = s.Nodes[:1]
+		return s
+	})
+	code, _, stderr := try(t, "node", "can-stop", "n1", "--wait", "3s", "--server", url)
+	if code != exitFailed || !strings.Contains(stderr, "restart the node without this check") || strings.Contains(stderr, "waiting") {
+		t.Errorf("it exits with %d, and prints %s", code, stderr)
+	}
+}
