@@ -11,7 +11,12 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-const zoneLookupTimeout = 10 * time.Second
+const (
+	zoneLookupTimeout = 10 * time.Second
+	// lastZoneFile holds the zone that was last looked up. The configuration has only the one that the node joined
+	// with, which may be none. Announcing that after a failed lookup would move replicas.
+	lastZoneFile = "zone"
+)
 
 // lookUpZone sets --zone from --kubernetes-node. A failure stops only a new node, because an outage of the Kubernetes
 // API must not keep a node with data from restarting.
@@ -25,11 +30,23 @@ func (c *serveCmd) lookUpZone(ctx context.Context, e *env) error {
 	ctx, cancel := context.WithTimeout(ctx, zoneLookupTimeout)
 	defer cancel()
 	zone, err := kubernetes.NodeZone(ctx, kubernetes.ServiceAccountDir, c.KubernetesNode)
-	switch {
+	return c.useZone(e, zone, err)
+}
+
+// useZone takes the result of a lookup.
+func (c *serveCmd) useZone(e *env, zone string, err error) error {
+	path := filepath.Join(c.Dir, lastZoneFile)
+	last, _ := os.ReadFile(path) // without it, the configuration's zone is the last one
+	switch joined := exists(filepath.Join(c.Dir, nodeConfig)); {
 	case err == nil:
-		c.Zone = zone
-	case exists(filepath.Join(c.Dir, nodeConfig)):
-		e.say("quorate: warning: this node uses the zone that it joined with, because that of Kubernetes node %s is unknown: %v", c.KubernetesNode, err)
+		if c.Zone = zone; joined && zone != string(last) {
+			if err := writeSecret(path, []byte(zone)); err != nil { // a full disk must not keep the node from starting
+				e.say("quorate: warning: this node cannot remember its zone: %v", err)
+			}
+		}
+	case joined:
+		c.Zone = string(last)
+		e.say("quorate: warning: this node keeps its last zone, because that of Kubernetes node %s is unknown: %v", c.KubernetesNode, err)
 	default:
 		return fmt.Errorf("find the zone of Kubernetes node %s: %w", c.KubernetesNode, err)
 	}

@@ -36,3 +36,27 @@ func TestCloseKeyFiles(t *testing.T) {
 		}
 	}
 }
+
+// TestZoneOutlastsAFailedLookup starts a node that joined without a zone.
+func TestZoneOutlastsAFailedLookup(t *testing.T) {
+	dir, down := t.TempDir(), errors.New("the API is down")
+	start := func(found string, lookupErr error) (string, error) {
+		var c serveCmd
+		c.Dir = dir
+		err := c.useZone(&env{stderr: io.Discard}, found, lookupErr)
+		return c.Zone, err
+	}
+	if _, err := start("", down); !errors.Is(err, down) {
+		t.Errorf("a new node: %v", err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, nodeConfig), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, zone := range []string{"east", "west"} {
+		found, foundErr := start(zone, nil)
+		kept, keptErr := start("", down)
+		if err := errors.Join(foundErr, keptErr); found != zone || kept != zone || err != nil {
+			t.Errorf("in %s it has zone %q, and then %q: %v", zone, found, kept, err)
+		}
+	}
+}
