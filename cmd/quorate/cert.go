@@ -14,6 +14,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/fileowner"
+	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -79,6 +80,7 @@ type certNodeCmd struct {
 	Out   string   `help:"The output directory. Default: a directory named after the node." type:"path" placeholder:"DIR"`
 	Days  int      `help:"Validity of the certificates, in days." default:"365"`
 	Renew bool     `help:"Replace existing files. A running node reloads them within ten seconds."`
+	Role  string   `help:"The node's role: storage or edge. Default: that of the existing node.pem, or else storage." enum:",storage,edge" default:"" placeholder:"ROLE"`
 }
 
 // Help returns the extended text for --help.
@@ -111,7 +113,7 @@ func (c *certNodeCmd) Run(e *env) error {
 			return misused("%q cannot be used as a directory name: choose one with --out", c.Out)
 		}
 	}
-	own, err := ca.IssueNode(wire.NodeID(c.Node), nil, life)
+	own, err := c.issue(e, ca, life)
 	if err != nil {
 		return err
 	}
@@ -127,6 +129,49 @@ func (c *certNodeCmd) Run(e *env) error {
 		}
 	}
 	return c.write(e, ca, files)
+}
+
+// issue issues the certificate for peers, in the role of the one that it replaces. A storage node's certificate on an
+// edge would open all data to that exposed machine.
+func (c *certNodeCmd) issue(e *env, ca *transport.CA, life time.Duration) (*transport.KeyPair, error) {
+	path := filepath.Join(c.Out, nodeFile)
+	switch had, err := roleOf(path); {
+	case errors.Is(err, fs.ErrNotExist), !c.Renew:
+		if c.Role == "" && c.Renew {
+			e.say("There is no %s to take the role from, so the certificate is for a storage node. For an edge, add --role edge.", path)
+		}
+	case err != nil && c.Role == "":
+		return nil, misused("the role in %s is unknown, so add --role: %v", path, err)
+	case err != nil:
+	case c.Role != "" && c.Role != had:
+		return nil, misused("%s has the role %s, and a node cannot change its role: remove the node, and join it again", path, had)
+	default:
+		c.Role = had
+	}
+	if c.Role == node.RoleEdge {
+		return ca.IssueEdge(wire.NodeID(c.Node), life)
+	}
+	return ca.IssueNode(wire.NodeID(c.Node), nil, life)
+}
+
+// roleOf returns the role in the node certificate at path.
+func roleOf(path string) (string, error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	chain, err := transport.ParseAuthorities(text)
+	if err != nil {
+		return "", err
+	}
+	switch id := (transport.Identity{Roles: chain[0].Subject.OrganizationalUnit}); {
+	case id.IsEdge():
+		return node.RoleEdge, nil
+	case slices.Contains(id.Roles, transport.RoleNode):
+		return node.RoleStorage, nil
+	default:
+		return "", errors.New("it is not a node's certificate")
+	}
 }
 
 func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transport.KeyPair) error {

@@ -69,6 +69,37 @@ func TestCert(t *testing.T) {
 	}
 }
 
+func TestCertKeepsTheRole(t *testing.T) {
+	t.Chdir(t.TempDir())
+	try(t, "cert", "ca", "ca", "--cluster", "chat")
+	for _, step := range []struct {
+		damage     bool
+		args       string
+		code       int
+		says, role string
+	}{
+		{args: "e1 --role edge", role: "edge"},
+		{args: "e1 --renew", role: "edge"},
+		{args: "e1 --renew --role storage", code: exitMisused, says: "cannot change its role", role: "edge"},
+		{args: "e1 --renew", damage: true, code: exitMisused, says: "add --role"},
+		{args: "e1 --renew --role edge", role: "edge"},
+		{args: "n1 --renew", says: "for a storage node", role: "storage"},
+		{args: "n1 --renew --role edge", code: exitMisused, says: "cannot change its role", role: "storage"},
+	} {
+		args := strings.Fields(step.args)
+		path := filepath.Join(args[0], nodeFile)
+		if step.damage {
+			if err := os.Truncate(path, 10); err != nil {
+				t.Fatal(err)
+			}
+		}
+		code, _, errs := try(t, append([]string{"cert", "node", "--ca", "ca"}, args...)...)
+		if role, _ := roleOf(path); code != step.code || !strings.Contains(errs, step.says) || role != step.role {
+			t.Errorf("%+v: exit code %d, role %q: %s", step, code, role, errs)
+		}
+	}
+}
+
 func read(t *testing.T, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(path)
