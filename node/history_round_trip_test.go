@@ -311,9 +311,6 @@ func (r *roundTrip) compareReads(name string) {
 		}
 		for _, request := range slices.Sorted(maps.Keys(requests)) {
 			for _, user := range append([]string{""}, r.users...) {
-				if user == "" && read.op == "get_unread" {
-					continue // the app has no read position
-				}
 				want, got := r.readAll(r.stage, user, read.op, request), r.readAll(r.to, user, read.op, request)
 				eachDifference(read.op, want, got, func(path string, want, got any) {
 					if !differing[path] {

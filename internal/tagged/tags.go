@@ -58,3 +58,6 @@ const InviteWithheld Tag = 66
 
 // ChatHeld is state.ChatRow.held. Format level 23.
 const ChatHeld Tag = 67
+
+// ConversationLastMessage is format.Conversation.LastMessage, in commands and rows. Format level 23.
+const ConversationLastMessage Tag = 68

@@ -200,3 +200,57 @@ func TestThreadPositionMovesAfterItsRootIsErased(t *testing.T) {
 	replyAndRead()
 	s.move()
 }
+
+func TestExportKeepsTheTimeOfATrimmedLastMessage(t *testing.T) {
+	for _, importedBefore := range []bool{false, true} {
+		s := newMovedTea(t)
+		if importedBefore {
+			s.move()
+		}
+		s.sendWith("ann", Carried{})
+		sent := s.stamp
+		s.done("", &Trim{Conversation: "tea", Upto: 1})
+		if importedBefore { // the copy numbers its messages itself, so the exports differ in "trimmed"
+			s.to.stamp = s.stamp
+			s.to.imports("tea", "c", fmt.Sprint(`conversation "created":@0,"name":"T","trimmed":1,"last_message":`, sent))
+		} else {
+			s.move()
+		}
+		if c, err := s.to.shards[0].Conversation(worldApp, "tea"); err != nil || c.LastMessage != sent {
+			t.Errorf("imported before: %t: the copy has %+v, %v, want a last message at %d", importedBefore, c, err, sent)
+		}
+	}
+}
+
+func TestExportKeepsTheJoinTimeOfAMemberWhoReturns(t *testing.T) {
+	s := newMovedTea(t)
+	s.to.done("bob", &OpenChats{User: "bob"})
+	s.sendWith("ann", Carried{})
+	s.move()
+	s.done("", &RemoveMembers{Conversation: "tea", Users: []wire.UserID{"bob"}})
+	s.wait(1000)
+	s.done("", &AddMembers{"tea", []wire.UserID{"bob"}})
+	s.move()
+	listed := func(s *recordScenario) Membership {
+		page, _, err := s.shards[0].UserConversations(worldApp, "bob", 0, 10)
+		if err != nil || len(page) != 1 {
+			t.Fatalf("bob has %+v, %v", page, err)
+		}
+		return page[0]
+	}
+	if want, got := listed(s.recordScenario), listed(s.to); got.Joined != want.Joined || got.JoinedOffset != s.to.preview("tea", "bob").Joined {
+		t.Errorf("bob's membership %+v becomes %+v", want, got)
+	}
+}
+
+func TestDeletedMessageOfTheAppIsNotUnreadForIt(t *testing.T) {
+	s := newMovedTea(t)
+	s.sendWith("ann", Carried{})
+	s.done("", &DeleteMessage{Conversation: "tea", ID: s.sendWith("", Carried{})})
+	s.move()
+	for _, cluster := range []*recordScenario{s.recordScenario, s.to} {
+		if unread, err := cluster.shards[0].Unread(worldApp, "tea", ""); err != nil || unread.Count != 1 {
+			t.Errorf("the app has %+v, %v, want 1 unread message", unread, err)
+		}
+	}
+}

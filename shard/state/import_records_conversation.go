@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/internal/importer/format"
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -16,6 +17,7 @@ type conversationImport format.Conversation
 func (r *conversationImport) Root() format.Root { return format.Root{Conversation: r.ID} }
 
 func (r *conversationImport) fields(f *fieldCodec) {
+	taggedField(f, tagged.ConversationLastMessage, (*int64)(&r.LastMessage))
 	(*policyImport)(r).fields(f)
 	f.flags(&r.Deleted, &r.Muted)
 	f.values(&r.Name, &r.Creator, &r.Trimmed)
@@ -31,6 +33,9 @@ func conversationRecordOf(r kernel.Reader, c *conversation) *format.Conversation
 	c.describePolicy(out)
 	out.ID, out.Creator, out.Community = c.id(), unlessErased(out.Creator), c.id().Community()
 	out.Created, out.Updated, out.Trimmed = format.Time(c.info.Created), format.Time(c.info.Updated), uint64(c.head.floorSeq)
+	if c.head.seq == c.head.floorSeq || c.info.Heard > c.head.timestamp {
+		out.LastMessage = format.Time(max(c.head.timestamp, c.info.Heard))
+	}
 	if out.Kind == format.KindPrivateChat {
 		out.Account, _ = ServiceOf(c.id())
 	}
@@ -101,6 +106,9 @@ func (r *conversationImport) update(x *recordImport) RecordOutcome {
 			c.info.Brought = x.updated
 		}
 		c.head.imported.Updated, x.written = int64(r.Updated), true
+	}
+	if last := x.past(r.LastMessage); x.t != nil && last > x.conv.info.Heard {
+		x.conv.info.Heard, x.written = last, true
 	}
 	if policy.Import > details.Import {
 		return policy
@@ -185,7 +193,7 @@ func (r *conversationImport) insert(x *recordImport, policy Policy) {
 	c := &conversation{
 		scope: x.scope,
 		head:  head{seq: wire.Seq(r.Trimmed), floorSeq: wire.Seq(r.Trimmed), imported: importProgress{Records: true, Undated: r.Created == 0, Updated: int64(r.Updated)}},
-		info:  Info{Policy: policy, Created: created, Updated: updated, Brought: updated, Unique: r.Unique},
+		info:  Info{Policy: policy, Created: created, Updated: updated, Brought: updated, Heard: x.past(r.LastMessage), Unique: r.Unique},
 	}
 	if (*policyImport)(r).ownsRetention(community) {
 		c.head.flags |= headRetains

@@ -138,10 +138,13 @@ func (r *memberImport) write(x *recordImport, _ recordKey) RecordOutcome {
 	}
 	m, outcome := x.t.member(x.scope, r.User), proceed()
 	admitted := x.admitted[r.User]
-	if admitted {
+	switch {
+	case admitted:
 		delete(x.admitted, r.User)
 		outcome = r.admissionRemarks(x)
-	} else {
+	case x.past(r.Joined) > m.Joined && outboxFull(x.t, x.conv, []wire.UserID{r.User}):
+		return postponed()
+	default:
 		r.updateDetails(x, m)
 	}
 	outcome.note(r.writeRole(x, m))
@@ -243,7 +246,21 @@ func (r *memberImport) updateDetails(x *recordImport, m *member) {
 	if was.isOfficer() != m.isOfficer() {
 		c.updateOfficerIndex(m)
 	}
-	c.append(x.t, &Entry{Kind: EntryMemberChanged, Users: []wire.UserID{r.User}})
+	offset := c.append(x.t, &Entry{Kind: EntryMemberChanged, Users: []wire.UserID{r.User}})
+	if m.Joined > was.Joined {
+		c.renewMembership(m, offset)
+	}
+}
+
+// renewMembership begins a membership again at an offset, for a member who has left the source's conversation and
+// joined it again between two imports. The user's slot has its own copy of the join time, which only a membership with
+// a later offset replaces.
+func (c roster) renewMembership(m *member, offset wire.Offset) {
+	m.JoinedOffset = offset
+	c.t.writeMember(c.scope, m)
+	c.joinTopics(offset)
+	enqueueMembership(c.t, c.conversation, membershipChange{user: m.User, member: true, offset: offset, stamp: m.Joined})
+	listUpdater(c).updateMembers(m.User)
 }
 
 // writeRole gives the member their rank, and returns a remark. A conversation has one owner.

@@ -191,9 +191,10 @@ func decodeRecalled(b []byte) (recallRow, error) {
 	return r, nil
 }
 
-// countedFor reports whether the recalled message had counted for the user.
+// countedFor reports whether the recalled message had counted for the user. The app's own messages count for the app,
+// because it has no exceptions.
 func (r recallRow) countedFor(user wire.UserID) bool {
-	if user == r.from {
+	if user != "" && user == r.from {
 		return false
 	}
 	return len(r.targets) == 0 || slices.Contains(r.targets, user)

@@ -46,6 +46,7 @@ type Conversation struct {
 	PrivateProperties Properties  `json:"private_properties,omitempty"`              // Your own data, which only the back end can read.
 	Muted             bool        `json:"muted,omitempty"`                           // Only the owner and managers may speak.
 	Trimmed           uint64      `json:"trimmed,omitempty"`                         // How many of its oldest messages no longer exist. Sequence numbers continue after them.
+	LastMessage       Time        `json:"last_message,omitempty"`                    // When its last message was sent, if that message no longer exists.
 	// The files have a `member` record for every member. The import then removes the members whom an earlier import has
 	// stored and the files lack. It has no effect on direct chats, private chats, topics and rooms.
 	CompleteMembers bool `json:"complete_members,omitempty"`
