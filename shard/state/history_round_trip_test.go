@@ -183,7 +183,6 @@ func TestImportedDecisionReplacesAnImpliedOne(t *testing.T) {
 		`join_request "user":"cat","time":@1,"decided":@3,"accepted":true`, `join_request "user":"dan","time":@1,"decided":@3`)
 }
 
-// Erasing the root's sender deletes the markers of the thread's positions.
 func TestThreadPositionMovesAfterItsRootIsErased(t *testing.T) {
 	s := newMovedTea(t)
 	root := s.sendWith("cat", Carried{})
@@ -252,5 +251,46 @@ func TestDeletedMessageOfTheAppIsNotUnreadForIt(t *testing.T) {
 		if unread, err := cluster.shards[0].Unread(worldApp, "tea", ""); err != nil || unread.Count != 1 {
 			t.Errorf("the app has %+v, %v, want 1 unread message", unread, err)
 		}
+	}
+}
+
+func TestUnfollowIsImportedAfterItsRootIsGone(t *testing.T) {
+	const position = `read "user":"bob","thread":"root","message":"reply","time":@3`
+	for name, removal := range map[string]kernel.Command{
+		"recalled": &RecallMessage{Conversation: "tea", ID: "root"},
+		"deleted":  &DeleteMessage{Conversation: "tea", ID: "root"},
+		"trimmed":  &Trim{Conversation: "tea", Upto: 1},
+	} {
+		s := newMovedTea(t)
+		s.imports("tea", "aaa", said("root", "cat", 1, ""), said("reply", "bob", 2, `"thread":"root"`), position)
+		s.done("", removal)
+		s.imports("tea", "c", position+`,"unfollowed":true`)
+		s.view(func(v *kernel.View) {
+			if cursor, _ := loadThreadCursor(v, conversationScope(worldApp, "tea"), 1, "bob"); cursor.Following {
+				t.Errorf("bob still follows the thread of a %s root", name)
+			}
+		})
+	}
+}
+
+func TestThreadMarkersGoWithTheLastReply(t *testing.T) {
+	s := newMovedTea(t)
+	s.imports("tea", "aaaaaa", said("a", "cat", 1, ""), said("a1", "bob", 2, `"thread":"a"`), said("b", "cat", 3, ""), said("b1", "bob", 4, `"thread":"b"`),
+		`read "user":"bob","thread":"a","time":@5`, `read "user":"bob","thread":"b","time":@5`)
+	for upto, want := range []int{2, 2, 1, 1, 0} {
+		if upto > 0 {
+			s.done("", &Trim{Conversation: "tea", Upto: wire.Seq(upto)})
+		}
+		s.view(func(v *kernel.View) {
+			got := 0
+			for _, root := range []wire.Seq{1, 3} {
+				if v.Get(threadReadKey(root, "bob").rowKey(conversationScope(worldApp, "tea"), tableRecordMarker)) != nil {
+					got++
+				}
+			}
+			if got != want {
+				t.Errorf("%d markers after a trim up to %d, want %d", got, upto, want)
+			}
+		})
 	}
 }

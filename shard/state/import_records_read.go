@@ -114,16 +114,32 @@ func followDigest(c ThreadCursor) uint64 {
 	return uint64(c.ReadAt)<<1 | 1
 }
 
+// aboutThreads is added to a root's sequence number in the keys of a thread's markers. Like the cursors, these markers
+// outlive the root, so they must not lie among the rows that go with that message.
+const aboutThreads = 1 << 62
+
+func threadReadKey(root wire.Seq, user wire.UserID) *recordKey {
+	return &recordKey{number: recordRead, seq: aboutThreads + root, user: user}
+}
+
+// deleteThreadMarkers deletes the markers of the threads whose roots lie in a range.
+func (c *conversation) deleteThreadMarkers(t *txn, roots SeqRange) {
+	if c.head.imported.Last != 0 {
+		deleteRows(t, c, tableRecordMarker, aboutThreads+uint64(roots.From), aboutThreads+uint64(roots.Upto)+1)
+	}
+}
+
 // storeInThread replaces a cursor that imports have set, and only advances one that the user has moved here.
 func (r *readImport) storeInThread(x *recordImport, next ThreadCursor) RecordOutcome {
-	key := recordKey{number: recordRead, seq: x.conv.rootSeq(x.r, r.Thread), user: r.User}
-	if key.seq == 0 {
+	root := x.conv.rootSeq(x.r, r.Thread)
+	if root == 0 {
 		return refused(RemarkNoMessage)
 	}
-	marker, source := x.loadMarker(&key), x.digest(r)
-	old, found := loadThreadCursor(x.r, x.scope, key.seq, r.User)
+	key := threadReadKey(root, r.User)
+	marker, source := x.loadMarker(key), x.digest(r)
+	old, found := loadThreadCursor(x.r, x.scope, root, r.User)
 	if stored := followDigest(next); found && followDigest(old) != marker.Stored {
-		next = ThreadCursor{Following: old.Following, Read: max(old.Read, next.Read), ReadAt: max(old.ReadAt, next.ReadAt)}
+		next = ThreadCursor{Following: old.Following, Read: max(old.Read, next.Read), ReadAt: old.ReadAt}
 	} else {
 		marker.Stored = stored
 	}
@@ -134,8 +150,8 @@ func (r *readImport) storeInThread(x *recordImport, next ThreadCursor) RecordOut
 	if marker.Source = source; x.t == nil {
 		return outcome
 	}
-	x.writeMarker(&key, &marker)
-	f := x.conv.followers(x.t, key.seq)
+	x.writeMarker(key, &marker)
+	f := x.conv.followers(x.t, root)
 	if f.replaceCursor(r.User, next); !x.created {
 		listUpdater(x.roster()).updateMembers(r.User)
 	}
@@ -155,7 +171,7 @@ func (x *recordImport) followReply(f *followers, reply *Message, rootSender wire
 			continue
 		}
 		cursor, found := f.cursor(user)
-		if !found || followDigest(cursor) == 0 && x.loadMarker(&recordKey{number: recordRead, seq: f.root, user: user}).Source == 0 {
+		if !found || followDigest(cursor) == 0 && x.loadMarker(threadReadKey(f.root, user)).Source == 0 {
 			f.put(user, ThreadCursor{Following: true, Read: reply.Seq})
 		}
 	}

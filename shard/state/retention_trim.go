@@ -130,6 +130,9 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	}
 	deleteRows(t, c, tableMessage, uint64(floor)+1, uint64(upto)+1)
 	keepsThreads := c.trimMetadata(t, trimmed, upto)
+	if !keepsThreads {
+		c.deleteThreadMarkers(t, SeqRange{0, upto})
+	}
 	for table := range rowTable {
 		if rowTable[table].retention.action == trimBySequence && (byte(table) != tableAside || !keepsThreads) {
 			deleteRows(t, c, byte(table), 0, uint64(upto)+1)

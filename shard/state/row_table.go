@@ -205,7 +205,7 @@ var rowTable = [256]rowKind{
 		export:       exported(sectionConversations, exportRecordUndo),
 		history:      notHistory("it describes an import into this cluster"),
 		conversation: rule{action: deleteIfPresent},
-		retention:    rule{trimByOwnCode, "those about a message go with it"},
+		retention:    rule{trimByOwnCode, "those about a message go with it, and those about a thread with its last reply"},
 	},
 	tableAside: {
 		name: "Aside", owner: ownerConversation, restore: restoreFirst,

@@ -190,7 +190,10 @@ func (c *conversation) trimMetadata(t *txn, trimmed []*Message, upto wire.Seq) b
 	hasLaterReplies := func(root wire.Seq) bool { return len(c.replies(t, root, SeqRange{upto + 1, c.head.seq}, true, 1)) > 0 }
 	_, roots := c.threadsUpto(t, upto, trimmedAtOnce)
 	for _, root := range roots {
-		if root <= c.head.floorSeq && !hasLaterReplies(root) {
+		if hasLaterReplies(root) {
+			continue
+		}
+		if c.deleteThreadMarkers(t, SeqRange{root, root}); root <= c.head.floorSeq {
 			deleteRows(t, c, tableAside, uint64(root), uint64(root)+1)
 		}
 	}
