@@ -109,7 +109,7 @@ func (w *webIdentity) assumeRole(ctx context.Context) (credentials.Value, error)
 	switch c, refusal := response.Credentials, response.Error; {
 	case refusal.Code != "":
 		reason := withoutToken(refusal.Code, token) + ": " + withoutToken(refusal.Message, token)
-		return credentials.Value{}, fmt.Errorf("%w: %s refuses the role %s (%s): %s", ErrWebIdentity, w.sts, w.role, reason, cmp.Or(stsAdvice[refusal.Code], "check AWS_ROLE_ARN, and the state of that service"))
+		return credentials.Value{}, fmt.Errorf("%w: %s refuses the role %s (%s): %s", ErrWebIdentity, w.sts, w.role, reason, stsAdvice(refusal.Code))
 	case status != http.StatusOK || malformed || c.AccessKeyID == "" || c.SecretAccessKey == "" || c.Expiration.IsZero():
 		return credentials.Value{}, fmt.Errorf("%w: %s answers with status %d and no credentials: check that AWS_ENDPOINT_URL_STS names a token service", ErrWebIdentity, w.sts, status)
 	case time.Until(c.Expiration) <= expiryMargin:
@@ -122,14 +122,16 @@ func (w *webIdentity) assumeRole(ctx context.Context) (credentials.Value, error)
 	}
 }
 
-// stsAdvice has the next step for the error codes of STS.
-var stsAdvice = map[string]string{
-	"AccessDenied":            "check that the role exists, and that its trust policy names this pod's service account",
-	"ExpiredTokenException":   "mount the token as a projected volume without subPath, so that Kubernetes renews it",
-	"IDPCommunicationError":   "check that the token service can reach the token's issuer",
-	"IDPRejectedClaim":        "check the token's audience, and that its service account still exists",
-	"InvalidIdentityToken":    "register the token's issuer as an identity provider, with the token's audience",
-	"RegionDisabledException": "activate STS in that region, or set AWS_ENDPOINT_URL_STS to another",
+// stsAdvice returns the next step after an error code of STS.
+func stsAdvice(code string) string {
+	return cmp.Or(map[string]string{
+		"AccessDenied":            "check that the role exists, and that its trust policy names this pod's service account",
+		"ExpiredTokenException":   "mount the token as a projected volume without subPath, so that Kubernetes renews it",
+		"IDPCommunicationError":   "check that the token service can reach the token's issuer",
+		"IDPRejectedClaim":        "check the token's audience, and that its service account still exists",
+		"InvalidIdentityToken":    "register the token's issuer as an identity provider, with the token's audience",
+		"RegionDisabledException": "activate STS in that region, or set AWS_ENDPOINT_URL_STS to another",
+	}[code], "check AWS_ROLE_ARN, and the state of that service")
 }
 
 // readToken refuses anything but a JSON Web Token, so that a wrong path cannot send away another secret.
