@@ -31,10 +31,11 @@ publish_image() {
 	local arch stage digest
 	for arch in "${arches[@]}"; do
 		stage=$work/$arch
-		mkdir -p "$stage"/out/{usr/local/bin,etc/quorate,tmp,var/lib/quorate}
+		mkdir -p "$stage"/out/{usr/local/bin,usr/share/doc/quorate,etc/quorate,tmp,var/lib/quorate}
 		chmod 700 "$stage/out/var/lib/quorate"
 		install -D -m 644 -t "$stage/etc/ssl/certs" /etc/ssl/certs/ca-certificates.crt
 		tar -xzf "$dist/quorate_${version}_linux_$arch.tar.gz" -C "$stage/out/usr/local/bin" --strip-components=1 --wildcards '*/quorate'
+		tar -xzf "$dist/quorate_${version}_linux_$arch.tar.gz" -C "$stage/out/usr/share/doc/quorate" --strip-components=1 --wildcards '*/LICENSE' '*/THIRD-PARTY'
 		docker buildx build --platform "linux/$arch" --build-context "build=$stage" --provenance=false --push --tag "$image:$version-$arch" .
 		cosign attest --yes --type cyclonedx --predicate "$dist/quorate_${version}_linux_$arch.cdx.json" "$image@$(digest_of "$image:$version-$arch")"
 	done
@@ -63,7 +64,8 @@ publish_files() {
 	cp "$dist/quorate_${version}_"* "$work/files"
 	(cd "$work/files" && sha256sum quorate* >SHA256SUMS)
 	cosign sign-blob --yes --bundle "$work/files/SHA256SUMS.sigstore.json" "$work/files/SHA256SUMS"
-	notes | sed -E "s#\]\((docs/|[A-Z]+\.md)#](../../blob/$tag/\1#g" >"$work/notes.md"
+	# The notes refer to the warnings above the first section.
+	{ sed -n '/^## /q; 2,$p' CHANGELOG.md && notes; } | sed -E "s#\]\((docs/|[A-Z]+\.md)#](../../blob/$tag/\1#g" >"$work/notes.md"
 	[[ $draft ]] || gh release create "$tag" --draft --verify-tag --title "Quorate $version" --notes-file "$work/notes.md"
 	gh release upload "$tag" --clobber "$work"/files/*
 	gh release edit "$tag" --draft=false
@@ -75,7 +77,8 @@ check/2) check ;;
 publish/3)
 	check
 	image=$3
-	draft=$(gh release view "$tag" --json isDraft --jq .isDraft 2>/dev/null) || draft=
+	# "gh release view" fails alike for a missing release and an outage, after which a published image would be replaced.
+	draft=$(gh release list --limit 1000 --json tagName,isDraft | jq --arg tag "$tag" '.[] | select(.tagName == $tag) | .isDraft')
 	[[ $draft != false ]] || fail "release $tag is published already, and is never replaced"
 	(cd "$dist" && sha256sum --check --quiet SHA256SUMS)
 	work=$(mktemp -d)

@@ -46,17 +46,7 @@ func TestHelmPlatformValues(t *testing.T) {
 		{"--set edge.serviceAccount.name=a,edge.serviceAccount.annotations.b=c", []string{"are for an account that the chart creates"}, nil},
 		{"--set storage.zoneSpread=always", []string{"zoneSpread"}, []string{"kind:"}},
 	} {
-		got := render(t, chart, strings.Fields(c.args)...)
-		for _, text := range c.has {
-			if !strings.Contains(got, text) {
-				t.Errorf("%s: no %s in:\n%s", c.args, text, got)
-			}
-		}
-		for _, text := range c.lack {
-			if strings.Contains(got, text) {
-				t.Errorf("%s: %s in:\n%s", c.args, text, got)
-			}
-		}
+		wantText(t, c.args, render(t, chart, strings.Fields(c.args)...), c.has, c.lack)
 	}
 }
 
