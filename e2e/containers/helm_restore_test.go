@@ -4,11 +4,15 @@ package containers_test
 
 import (
 	"errors"
+	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/quorate/quorate/node/files/ststest"
 )
 
 // TestHelmRestore rehearses the guide: the cluster is lost with its Secret, and a new one is founded from its backup.
@@ -51,6 +55,65 @@ func TestHelmRestore(t *testing.T) {
 		}
 		if _, err := output(r.pods[0].command("backup", "restore", backups, "--new-cluster")); err == nil || !strings.Contains(err.Error(), "nothing is overwritten") {
 			r.t.Errorf("a second restore: %v", err)
+		}
+	})
+}
+
+// TestHelmRehearsal follows the guide's rehearsal. Files and backups are in a bucket, and the pods have no keys for it.
+func TestHelmRehearsal(t *testing.T) {
+	withChart(t, func(r *installed) {
+		store := ststest.New(r.t)
+		listener, err := net.Listen("tcp", "127.0.0.2:9000")
+		r.check(err)
+		defer listener.Close()
+		go func() { _ = http.Serve(listener, store) }()
+		const url, location = "http://127.0.0.2:9000", "s3://backups/chat"
+		values := "storage.webIdentity.role=" + ststest.Role + ",env.AWS_WEB_IDENTITY_TOKEN_FILE=" + store.TokenFile + ",env.AWS_ENDPOINT_URL_STS=" + url + "/sts," +
+			"storage.env.AWS_ENDPOINT_URL=" + url + ",storage.env.QUORATE_S3_WEB_IDENTITY=true," +
+			"storage.env.QUORATE_FILES_S3=" + url + ",storage.env.QUORATE_FILES_BUCKET=files,storage.env.QUORATE_FILES_WEB_IDENTITY=true"
+		r.upgrade(values)
+		for i := range r.pods {
+			r.pods[i].terminate()
+			r.pods[i] = r.storage(i)
+			r.await("the pod is ready", r.pods[i].ready)
+		}
+		r.front.stop(syscall.SIGTERM)
+		r.front = r.edge("a")
+		r.front.awaitLog("set AWS_ROLE_ARN")
+		<-r.front.ended
+		r.upgrade(values + ",edge.webIdentity.role=" + ststest.Role)
+		r.front = r.edge("a")
+		r.verify()
+
+		r.pods[0].exec("operator", "key", "create", "ann")
+		r.pods[0].exec("backup", "schedule", location, "--every", "6h")
+		var backups string
+		r.await("a scheduled backup", func() (err error) {
+			if backups, err = output(r.pods[0].command("backup", "list", location, "--json")); err == nil && backups == "" {
+				err = errors.New("there is none")
+			}
+			return err
+		})
+		for _, c := range append(r.pods, r.front) {
+			c.destroy()
+		}
+
+		clear(r.objects)
+		r.upgrade(values + ",edge.webIdentity.role=" + ststest.Role)
+		r.front, r.pods[2], r.pods[1], r.pods[0] = r.edge("b"), r.storage(2), r.storage(1), r.storage(0)
+		r.awaitCluster(append(r.pods, r.front)...)
+		r.pods[0].exec("backup", "restore", location, "--new-cluster", "--schedule-to", "off")
+		for command, want := range map[string]string{"app list": r.chat.ID, "operator key list": "ann", "audit": "name=ann", "doctor": ""} {
+			if got := r.pods[0].exec(strings.Fields(command)...); !strings.Contains(got, want) {
+				r.t.Errorf("%s lacks %s:\n%s", command, want, got)
+			}
+		}
+		r.verify()
+		if schedule := r.pods[0].exec("backup", "schedule", "--json"); strings.Contains(schedule, location) {
+			r.t.Errorf("the copy has a schedule: %s", schedule)
+		}
+		if now := r.pods[0].exec("backup", "list", location, "--json"); now != backups {
+			r.t.Errorf("the copy has changed the backups from\n%s\nto\n%s", backups, now)
 		}
 	})
 }
