@@ -27,6 +27,7 @@ type App struct {
 	SigningKeys []AppKey `json:"signing_keys,omitempty"` // used only to sign users in; newest first
 
 	ProviderKeys *ProviderKeys `json:"provider_keys,omitempty"` // nil until they are fetched; see SetProviderKeys
+	Erased       *ErasedUsers  `json:"erased,omitempty"`        // nil until the first MarkErased
 }
 
 // Secret is a key that is redacted when printed or logged. Convert it to a string to get its value.

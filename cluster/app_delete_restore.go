@@ -108,6 +108,8 @@ func decodeAppCommand(kind string, body []byte) (Command, error) {
 		return decodeAs[RestoreApp](body)
 	case SetProviderKeys{}.kind():
 		return decodeAs[SetProviderKeys](body)
+	case MarkErased{}.kind():
+		return decodeAs[MarkErased](body)
 	default:
 		return nil, errUnknownCommand
 	}
@@ -132,7 +134,7 @@ func (c CloseApp) apply(t *Table) Result {
 		return refuse(RefusedNotFound, "there is no app %q", c.App)
 	}
 	if app, open := t.App(c.App); open {
-		app.ProviderKeys = nil // backups hold the closed apps
+		app.ProviderKeys, app.Erased = nil, nil // backups hold the closed apps
 		t.dropApp(c.App)
 		t.rec.Closed = append(t.rec.Closed, ClosedApp{App: app, Index: t.rec.Index})
 	}
@@ -197,6 +199,7 @@ func copyWithout[E any](all []E, shouldDrop func(E) bool) []E {
 }
 
 func (t *Table) openApp(a App) {
+	a.Erased = nil // only a scan of the restored users can tell
 	t.dropApp(a.ID)
 	i, _ := findApp(t.rec.Apps, a.ID)
 	t.rec.Apps = put(t.rec.Apps, i, false, a)

@@ -135,6 +135,7 @@ func (t *Table) putApp(a App) Result {
 	if !known && t.appCount() >= MaxApps {
 		return refuse(RefusedLimit, "there are %d apps already", t.appCount())
 	}
+	a.Erased = nil // only a scan of the users can tell
 	t.rec.Apps = put(t.rec.Apps, i, known, a)
 	return Result{}
 }

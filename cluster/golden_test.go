@@ -74,6 +74,7 @@ func sampleCommands() []Command {
 		AddOperatorKey{OperatorKey{Name: "mia", Hash: "2c2d", Created: 2000, CreatedBy: "ann", Moderates: b.Apps[0].ID}},
 		PutApp{App{ID: "sso", Key: "k", MasterKey: "m", Settings: map[string]string{"oidc.issuer": "https://login.test"}}},
 		SetProviderKeys{App: "sso", Settings: map[string]string{"oidc.issuer": "https://login.test"}, Keys: []string{`{"kid":"a"}`}},
+		MarkErased{App: "sso", Slots: []wire.Slot{17, 4000}},
 	}
 }
 
@@ -119,7 +120,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers", recordErased: "record_erased"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

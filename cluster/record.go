@@ -28,7 +28,8 @@ const (
 	recordScopes    = 11 // edges or their join tokens are limited to apps or domains
 	recordRoles     = 12 // there are moderators' keys
 	recordProviders = 13 // apps have the keys of their identity providers
-	recordVersion   = recordProviders
+	recordErased    = 14 // apps have filters of their erased users
+	recordVersion   = recordErased
 )
 
 // record is the whole state of the meta group, the raft group for the cluster's metadata, as stored in a snapshot. Its
@@ -108,6 +109,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // minVersion returns the oldest format version that can represent the record.
 func (r *record) minVersion() int {
+	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.Erased != nil }) {
+		return recordErased
+	}
 	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.ProviderKeys != nil }) {
 		return recordProviders
 	}

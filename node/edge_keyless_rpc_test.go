@@ -55,6 +55,7 @@ var keylessRPCs = map[uint8]keylessAccess{
 	route.MethodBackups: refusedToKeyless, route.MethodAppSessions: refusedToKeyless, route.MethodChatUpdates: refusedToKeyless,
 	route.MethodChatRecovery: refusedToKeyless, route.MethodWorkingSet: refusedToKeyless,
 	route.MethodReclaim: refusedToKeyless, route.MethodKnownBackups: refusedToKeyless, route.MethodStartSinks: refusedToKeyless,
+	route.MethodErasureBegins: refusedToKeyless,
 
 	route.MethodReady: aboutNodes, route.MethodClock: aboutNodes, route.MethodEdgeHello: aboutNodes,
 	route.MethodEdgeTable: aboutNodes, route.MethodEdgeCerts: aboutNodes, route.MethodEdgeLoad: aboutNodes,

@@ -100,6 +100,7 @@ type Node struct {
 	sessions    *sessions.Manager
 	load        *admission.Controller // delays or refuses requests when the node is overloaded
 	providers   *idp.Providers
+	erased      *apps.ErasedUsers
 	signIns     *admission.SignIns
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter

@@ -48,8 +48,10 @@ func (n *Node) openEdge(context.Context) error {
 	n.requests = tasks.NewScope()
 	n.apps = apps.New(n.tables.Table, n.refreshApps, n.interceptors.Chain)
 	n.transient = &transient.Relay{Router: n.router, Peers: n.mux, Replicas: n.shards, Table: n.tables.Table}
+	n.erased = apps.NewErasedUsers(n.tables.Table, n.tables.Refresh, func() uint64 { return n.mux.Metrics().Losses })
 	n.shardClient = shardclient.New(shardclient.Options{
 		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
+		MayBeErased: n.erased.MayContain,
 	})
 	n.cursors = cursors.New(n.router, n.shardClient)
 	n.scheduled = scheduled.NewSender(n.shardClient, n.scheduledSenderProfile, n.env.Logger)
@@ -71,6 +73,7 @@ func (n *Node) openEdge(context.Context) error {
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Admission: n.load, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)
 	n.parts.run("cursors", n.cursors.Run)
+	n.parts.run("erased users", n.erased.Run)
 	return nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/backups"
 	"github.com/quorate/quorate/node/internal/admin/cleanup"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/node/internal/shards/memberreplay"
 	"github.com/quorate/quorate/node/internal/shards/retention"
 )
@@ -38,6 +39,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
 	n.runRetention()
 	n.parts.run("deletion of apps", n.appDeleter.Run)
+	n.parts.run("filters of erased users", n.newErasureFilters().Run)
 	n.parts.run("cleanups after bans", n.newCleanupRunner().Run)
 	n.runLimiter()
 	n.runScrubs()
@@ -73,9 +75,15 @@ func (n *Node) newDataJobs() {
 		return retention.Restart(settings, saved, n.clock.Now())
 	}
 
-	n.eraser = erasure.NewEraser(n.table, n.planner.World, n.router, n.mux, shards.Objects())
+	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.planner.World, n.router, n.mux, shards.Objects())
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
+}
+
+func (n *Node) newErasureFilters() *erasure.Filters {
+	shards := n.shardClient.Queries()
+	shards.Timeout = shardclient.RequestTimeout
+	return &erasure.Filters{Meta: n.meta, Shards: shards, Call: n.mux.Call, Logger: n.env.Logger}
 }
 
 // newCleanupRunner returns the part that removes what banned users wrote.

@@ -146,6 +146,11 @@ func (n *Node) serveAppSessions(_ context.Context, app wire.AppID) int {
 	return n.sessions.CountApp(app)
 }
 
+func (n *Node) serveErasureBegins(context.Context, struct{}) bool {
+	n.erased.ErasureBegins()
+	return true
+}
+
 func (n *Node) serveBackups(ctx context.Context, r backups.Request) backups.Response {
 	return n.backupJobs.Serve(ctx, r)
 }

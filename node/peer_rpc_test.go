@@ -65,7 +65,7 @@ func TestPeerRules(t *testing.T) {
 	}
 	onEdges := []uint8{
 		route.MethodStatus, route.MethodVitals, route.MethodConnections, route.MethodIsThere, route.MethodLimits, route.MethodEdgeLoad,
-		route.MethodActivity, route.MethodAppSessions, route.MethodClock, route.MethodConfirmTime,
+		route.MethodActivity, route.MethodAppSessions, route.MethodClock, route.MethodConfirmTime, route.MethodErasureBegins,
 	}
 	whileStarting := []uint8{route.MethodMeta, route.MethodStore, route.MethodClock}
 	mirror := cluster.NewMirror()

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/admin/export"
 	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
@@ -70,6 +71,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(finder.UsersQuery, finds, fromIndex(finder.AnswerUsers)),
 		query.Handle(admin.DailyMessagesQuery, appScans, fromStateWithContext(admin.AnswerDailyMessages)),
 		query.Handle(importedchats.Query, appScans, fromStateWithContext(importedchats.Answer)),
+		query.Handle(erasure.SlotsQuery, operators, fromState(erasure.AnswerSlots)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(export.HistoryQuery, appScans, fromState(export.AnswerHistory)),

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/admin/export"
 	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
@@ -58,6 +59,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, admin.DailyMessagesQuery),
 		goldenQuery(t, importedchats.Query),
 		goldenQuery(t, userban.SummaryQuery),
+		goldenQuery(t, erasure.SlotsQuery),
 		goldenQuery(t, export.Query),
 		goldenQuery(t, export.HistoryQuery),
 		goldenQuery(t, screening.Query),
@@ -76,7 +78,7 @@ func TestQueryFormats(t *testing.T) {
 		t.Errorf("the table has the kinds %v, and this test has %v", table.Names(), checked)
 	}
 	for number := range byte(255) {
-		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats || number == query.Accounts || number == query.ExportHistory) {
+		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats || number == query.Accounts || number == query.ExportHistory || number == query.ErasedSlots) {
 			t.Errorf("query %d is forbidden to edges: %v", number, got)
 		}
 	}

@@ -35,3 +35,8 @@ type Links[NodeID any] interface{ Linked(node NodeID) bool }
 // MemoryHost is implemented by a node that has one memory budget for all requests. Protocol frontends use it to get
 // that budget.
 type MemoryHost[Pool any] interface{ RequestMemory() *Pool }
+
+// ErasedUsers is a host of package chat that can often tell without a query that a user has never been erased.
+type ErasedUsers[AppID, UserID any] interface {
+	MayBeErased(app AppID, user UserID) bool
+}

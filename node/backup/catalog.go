@@ -40,11 +40,12 @@ func CatalogOf(t *cluster.Table) Catalog {
 	return c
 }
 
-// savedApps returns the apps without their [cluster.ProviderKeys], which the nodes fetch again after a restore.
+// savedApps returns the apps without their [cluster.ProviderKeys] and [cluster.ErasedUsers], which the nodes
+// rebuild after a restore.
 func savedApps(t *cluster.Table) []cluster.App {
 	apps := slices.Clone(t.Apps())
 	for i := range apps {
-		apps[i].ProviderKeys = nil
+		apps[i].ProviderKeys, apps[i].Erased = nil, nil
 	}
 	return apps
 }

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -56,7 +57,11 @@ func (c Client) openPair(ctx context.Context, req *pb.OpenPair, findOnly bool) (
 	if err != nil {
 		return nil, err
 	}
+	filter, hasFilter := c.Host.(optional.ErasedUsers[wire.AppID, wire.UserID])
 	for _, user := range users {
+		if hasFilter && !filter.MayBeErased(c.App, user) {
+			continue
+		}
 		if _, err := reachable(ctx, c, user); err != nil {
 			return nil, err
 		}

@@ -208,3 +208,6 @@ const MethodProviderKeys uint8 = 58
 // MethodStartSinks asks a storage node to answer when its replicas have started an app's event sinks. A node below
 // format level 23 refuses it.
 const MethodStartSinks uint8 = 59
+
+// MethodErasureBegins tells a node that an erasure has changed an app's filter of erased users. It needs format level 23.
+const MethodErasureBegins uint8 = 66

@@ -1,7 +1,6 @@
 package state
 
 import (
-	"bytes"
 	"slices"
 	"strings"
 
@@ -181,26 +180,6 @@ func (s *Listings) ErasedAmong(app wire.AppID, threads []wire.ConversationID) (f
 		_, hash, _ := strings.Cut(string(id), reservedMark)
 		byHash[hash] = append(byHash[hash], id)
 	}
-	prefixIn := func(slot wire.Slot) []byte {
-		key := erasedHeadKey(kernel.Scope{Slot: slot, App: app})
-		return key[:bytes.LastIndex(key, []byte(Erased))+len(Erased)]
-	}
-	for at := prefixIn(s.Slots().First); at != nil; {
-		key, _ := v.NextInTable(at)
-		if key == nil {
-			break
-		}
-		switch slot, prefix := kernel.KeySlot(key), prefixIn(kernel.KeySlot(key)); {
-		case bytes.HasPrefix(key, prefix):
-			found = append(found, byHash[string(key[len(prefix):][:threadChars])]...)
-			at = append(bytes.Clone(key), 0)
-		case bytes.Compare(key, prefix) < 0:
-			at = prefix
-		case slot < s.Slots().Last:
-			at = prefixIn(slot + 1)
-		default:
-			at = nil
-		}
-	}
+	eachErased(v, app, s.Slots(), func(_ wire.Slot, hash []byte) { found = append(found, byHash[string(hash[:threadChars])]...) })
 	return found, v.Close()
 }

@@ -34,7 +34,8 @@ const (
 // The private chats between users and official accounts are erased with their user, and with their account. So are an
 // account's announcements to all users.
 //
-// The Eraser ends a user's sessions before the sweeps. It fails if new rows still appear after 30 sweeps.
+// Before the sweeps, the Eraser adds a user to the app's [cluster.ErasedUsers], and ends their sessions. It fails if new
+// rows still appear after 30 sweeps.
 //
 // The file shard/state/row_table.go defines what a sweep does to each kind of row. Some rows hold a copy of other data,
 // such as a quote of a message. row_table.go also defines which of these copies are scrubbed once the original is gone.
@@ -43,6 +44,7 @@ const (
 // TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into every text field of every operation,
 // erases the user, and searches all rows, files and responses.
 type Eraser struct {
+	filters *Filters
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World
 	router  *route.Router
@@ -51,14 +53,18 @@ type Eraser struct {
 }
 
 // NewEraser returns an eraser. world finds the leaders of all shards.
-func NewEraser(table func() *cluster.Table, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
-	return &Eraser{table: table, world: world, router: router, mux: peers, objects: objects}
+func NewEraser(filters *Filters, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
+	return &Eraser{filters: filters, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
 }
 
 // Erase erases a user or a conversation. For a user, it first ends their sessions.
 func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
 	proof := adminapi.Erased{Erasure: target}
 	ownRows := 0 // rows that may exist only because of this erasure
+	marked, err := e.filters.mark(ctx, &target)
+	if err != nil {
+		return proof, err
+	}
 	if target.User != "" {
 		kicked, err := propose.As(ctx, e.router, kernel.Header{App: target.App}, jobQueue, &state.Kick{User: target.User})
 		if err != nil {
@@ -74,6 +80,13 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 		sweeps, err := e.sweepUntilClean(ctx, request, &proof)
 		if err != nil {
 			return proof, err
+		}
+		if !marked { // if the app has got its filter meanwhile, the scan may have missed this user
+			if marked, err = e.filters.mark(ctx, &target); err != nil {
+				return proof, err
+			} else if marked {
+				continue // sweeps what was addressed to the user before the mark
+			}
 		}
 		proof.NothingFound = proof.Rows <= ownRows
 		if more, err = e.purge(ctx, request, sweeps, &proof); err != nil {

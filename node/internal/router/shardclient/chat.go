@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/optional"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/meta/apps"
@@ -25,8 +26,9 @@ func (c *Client) Chat(caller protocol.Caller) chat.Client {
 type chatHost struct{ *Client }
 
 var (
-	_ query.Host          = chatHost{}
-	_ frontend.BanChecker = chatHost{}
+	_ query.Host                                    = chatHost{}
+	_ frontend.BanChecker                           = chatHost{}
+	_ optional.ErasedUsers[wire.AppID, wire.UserID] = chatHost{}
 )
 
 func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
@@ -52,4 +54,9 @@ func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID
 
 func (h chatHost) Settings(app wire.AppID) appsettings.ChatSettings {
 	return apps.ChatSettings(h.opts.Table(), app)
+}
+
+// MayBeErased implements [optional.ErasedUsers].
+func (h chatHost) MayBeErased(app wire.AppID, user wire.UserID) bool {
+	return h.opts.MayBeErased(app, user)
 }

@@ -52,6 +52,8 @@ type Options struct {
 	Tails  *tail.Edge
 	// SendTransient delivers a message that is not stored.
 	SendTransient func(m frontend.Signal, done func(error))
+	// MayBeErased returns false if a user has certainly never been erased. It does not block.
+	MayBeErased func(wire.AppID, wire.UserID) bool
 
 	Tasks  *tasks.Scope // runs requests, which are canceled when the node stops but not when their session ends
 	Wall   clock.Wall
