@@ -118,3 +118,22 @@ func TestRestartedReplicaAgreesAfterAnErasure(t *testing.T) {
 		t.Errorf("the chain is %x, want %x", got, want)
 	}
 }
+
+func TestErasureRemovesQuotesFromUndoRows(t *testing.T) {
+	s := newRecordScenario(t)
+	scheduled := fmt.Sprint(`scheduled "from":"bob","id":1,"reply_to":"a","quote":"secret","due":`, s.stamp+dayMillis)
+	s.imports("tea", "aaaaaaaa", `conversation "created":@0`, `message "id":"a","from":"zoe","time":@1,"text":"a secret"`, said("kept", "bob", 2, ""),
+		said("b", "bob", 3, `"reply_to":"a","quote":"secret"`), said("c", "bob", 4, `"reply_to":"kept","quote":"ept"`),
+		`member "user":"bob"`, `member "user":"zoe"`, scheduled+`,"body":"b25l"`)
+	s.next.Import = 2
+	s.imports("tea", "ccc", `message "id":"b","from":"bob","time":@3,"edited":@5,"text":"new"`, `message "id":"c","from":"bob","time":@4,"edited":@5,"text":"new"`,
+		scheduled+`,"body":"dHdv"`)
+	s.erase(Erasure{User: "zoe"})
+	for _, row := range s.rows() {
+		if strings.Contains(string(row.Value), "secret") {
+			t.Errorf("a row of the kind %s has the quote", rowKindOf(kernel.KeyTable(row.Key)).name)
+		}
+	}
+	s.undoAll(2)
+	s.expect("tea", "bob", "kept b c>ept unread=0")
+}

@@ -184,6 +184,32 @@ func recordRowBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 		id != 0 && decodeRow(value, &row) == nil && slices.Contains(row.Users, user)
 }
 
+// formerQuote is [scrubber.orphanedQuote] for the former state of a message or a scheduled message.
+func (s *scrubber) formerQuote(o *RowOwner, value []byte) []byte {
+	var row recordUndo
+	if _, id := splitRecordKey(o.rest); s.User == "" || id == 0 || decodeRow(value, &row) != nil {
+		return nil
+	}
+	var quote *string
+	var original wire.MessageID
+	number, former := row.decode(s.rows)
+	switch r := former.(type) {
+	case *format.Message:
+		quote, original = &r.Quote, r.ReplyTo
+	case *format.Scheduled:
+		quote, original = &r.Quote, r.ReplyTo
+	}
+	if quote == nil || *quote == "" {
+		return nil
+	}
+	if m := findMessage(s.rows, o.conversationScope(), original); m != nil && !m.Deleted {
+		return nil
+	}
+	*quote = ""
+	row.Record = appendFields([]byte{byte(number)}, recordTable[number].convert(former))
+	return encodeRow(&row)
+}
+
 // exportRecordUndo exports the user's own former records. A marker holds only hashes of rows that are exported anyway.
 func exportRecordUndo(x *exportedRow) record.Record {
 	var row recordUndo

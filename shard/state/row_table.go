@@ -202,6 +202,7 @@ var rowTable = [256]rowKind{
 	tableRecordMarker: {
 		name: "RecordMarker", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: recordRowBelongsToUser},
+		scrub:        (*scrubber).formerQuote,
 		export:       exported(sectionConversations, exportRecordUndo),
 		history:      notHistory("it describes an import into this cluster"),
 		conversation: rule{action: deleteIfPresent},
