@@ -3,6 +3,7 @@ package state
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
 	"strings"
 
 	"github.com/quorate/quorate/internal/tagged"
@@ -126,6 +127,7 @@ func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Res
 	}
 	if conv.live(t.Stamp) == kernel.None {
 		conv.update(t)
+		roster{conv, t}.removeStrangers(users)
 	} else {
 		conv = c.initConversation(t, conv)
 	}
@@ -147,6 +149,17 @@ func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Res
 		}
 	}
 	return conv, kernel.Result{}
+}
+
+// removeStrangers removes a member who is not one of the direct chat's users. An import can have added one, because a
+// record that names only one user cannot be checked against the hash in the chat's id.
+func (c roster) removeStrangers(users []wire.UserID) {
+	if !c.head.imported.Records {
+		return
+	}
+	if strangers := slices.DeleteFunc(c.allMembers(c.t), func(u wire.UserID) bool { return slices.Contains(users, u) }); len(strangers) > 0 {
+		c.removeMembers(strangers)
+	}
 }
 
 // initConversation writes the conversation without its members. conv is the conversation's tombstone, or nil if the

@@ -63,6 +63,8 @@ func (r *conversationImport) store(x *recordImport) RecordOutcome {
 	switch {
 	case r.Deleted:
 		return x.deleteConversation()
+	case r.namesStranger(x):
+		return refused("the direct chat with this id belongs to two other users")
 	case x.conv == nil && x.absent.Remark == RemarkNoConversation && x.cmd.User == "":
 		return r.create(x)
 	case x.conv == nil:
@@ -74,6 +76,16 @@ func (r *conversationImport) store(x *recordImport) RecordOutcome {
 	default:
 		return r.update(x)
 	}
+}
+
+// namesStranger reports whether the one user in a direct chat's record is neither of those whom this cluster knows for
+// its id. If it knows none yet, [roster.removeStrangers] makes the check later.
+func (r *conversationImport) namesStranger(x *recordImport) bool {
+	if r.Kind != format.KindDirect || len(r.Users) != 1 {
+		return false
+	}
+	sides := loadRelationship(x.r, x.scope).Sides
+	return sides[0].User != "" && sides[0].User != r.Users[0] && sides[1].User != r.Users[0]
 }
 
 // compareOnly handles the record of a direct chat or the like that was created here. It keeps its own settings, except
@@ -321,12 +333,16 @@ func (r *conversationImport) setDetails(x *recordImport) {
 	}
 }
 
+const remarkUnknownDeletion = "nothing is deleted, because no conversation has this id: for a direct chat or a topic, pass the --id-map of the import that added it"
+
 // deleteConversation deletes the root, unless it was changed or used in this cluster.
 func (x *recordImport) deleteConversation() RecordOutcome {
 	c := x.conv
 	switch {
-	case c == nil && (x.absent.Remark == RemarkNoConversation || x.absent.Remark == RemarkEnded):
+	case c == nil && x.absent.Remark == RemarkEnded:
 		return unchanged()
+	case c == nil && x.absent.Remark == RemarkNoConversation:
+		return RecordOutcome{ImportThere, remarkUnknownDeletion}
 	case c == nil, !c.head.imported.Records:
 		return keptHere(remarkCreatedHere)
 	case x.usedHere():

@@ -711,3 +711,27 @@ func TestLiveEntrySaysThatAnImportedMessageMayPredateMembers(t *testing.T) {
 		t.Errorf("the marked messages are %q, want b", marked)
 	}
 }
+
+func TestDirectChatWithOneUserAdmitsNoStranger(t *testing.T) {
+	s := newRecordScenario(t)
+	known, unknown := PairOf("ann", "bob"), PairOf("ann", "cat")
+	s.done("ann", &OpenPair{User: "ann", Other: "bob"})
+	s.imports(known, "r", `conversation "kind":"direct","users":["eve"]`)
+	s.imports(known, "t", `conversation "kind":"direct","users":["bob"]`)
+
+	s.imports(unknown, "aa", `conversation "kind":"direct","users":["eve"]`, said("a", "eve", 1, ""))
+	s.done("ann", &OpenPair{User: "ann", Other: "cat"})
+	s.send(unknown, "ann", "private")
+	s.expect(unknown, "cat", "private unread=1")
+	s.expect(unknown, "eve", "no access")
+}
+
+func TestDeletionOfAnUnknownConversationIsReported(t *testing.T) {
+	s := newRecordScenario(t)
+	if remarks := s.imports("dm-7", "t", `conversation "deleted":true`); !strings.Contains(remarks, "--id-map") {
+		t.Errorf("the remarks are %s", remarks)
+	}
+	if remarks := s.imports("tea", "adt", `conversation "name":"x"`, `conversation "deleted":true`, `conversation "deleted":true`); remarks != "|||" {
+		t.Errorf("a repeated deletion has the remarks %s", remarks)
+	}
+}
