@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/doctor"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/delivery"
 	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/requests/serverapi"
@@ -56,7 +57,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		FileOwner:   admin.NewFileOwner(n.table, n.files.TakeOver),
 		AppSettings: admin.NewAppSettings(n.meta, apps, host, wall, admin.SettingEffects{CheckProvider: n.providers.Check, AwaitNewSinks: n.delivery.AwaitNewSinks}),
 		Keys:        admin.NewAppKeys(n.meta, wall),
-		Import:      admin.NewImport(n.meta, admin.NewImportHost(host, n.dispatcher.Files, n.erase, n.shardClient.Go)),
+		Import:      admin.NewImport(n.meta, admin.NewImportHost(host, n.dispatcher.Files, n.eraseFunc(erasure.ByImport), n.shardClient.Go)),
 		Export:      admin.NewAppExport(n.table, host.Queries(), host, host),
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
@@ -67,7 +68,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Schedule:    admin.NewBackupSchedule(n.meta, n.mux.Call),
 		Push:        admin.NewPush(n.meta, objects, wall, n.pushes.Try, n.delivery.AwaitNewSinks),
 		Mail:        admin.NewMail(n.table, servers),
-		Erasure:     admin.NewErasure(n.erase),
+		Erasure:     admin.NewErasure(n.eraseFunc(erasure.ByAdmin)),
 		Operators:   admin.NewOperatorKeys(n.meta, operator, wall),
 		Audit:       admin.NewAuditLog(n.auditLog()),
 		Retention:   admin.NewRetention(n.table, n.shardClient, wall),

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
@@ -50,14 +51,16 @@ func (n *Node) auditLog() *audit.Log {
 	}}
 }
 
-// erase permanently erases a user or a conversation. It first replaces the user's id in the audit log with a pseudonym.
-// The order matters, because the eraser ends by purging deleted data from the disks. With the pseudonym already
-// written, that purge also removes the old audit entries that had the real id.
-func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
-	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
-		return adminapi.Erased{}, err
+// eraseFunc returns a function that permanently erases a user or a conversation. It first replaces the user's id in the
+// audit log with a pseudonym. The order matters, because the eraser ends by purging deleted data from the disks. With
+// the pseudonym already written, that purge also removes the old audit entries that had the real id.
+func (n *Node) eraseFunc(origin erasure.Origin) func(context.Context, state.Erasure) (adminapi.Erased, error) {
+	return func(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
+		if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
+			return adminapi.Erased{}, err
+		}
+		return n.eraser.Erase(ctx, target, origin)
 	}
-	return n.eraser.Erase(ctx, target)
 }
 
 func (n *Node) operatorAuth() admin.OperatorAuth {

@@ -18,7 +18,9 @@ type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
 	Rows         []Row // without their values
-	Imported     bool  // see [Erasure.Imported]
+	// Imported means that an import repeats an erasure in its source. The import's other records then say who owns the
+	// user's groups. It needs format level 23.
+	Imported bool
 }
 
 func (*Erase) Kind() kernel.Kind { return kindErase }
@@ -40,7 +42,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation, Imported: c.Imported}
+	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		// Outbox rows are kept so that they can be delivered, because their recipients depend on them.
@@ -48,7 +50,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 			continue
 		}
 		keepingMergeBase(t, &o, r.Value, func() {
-			if e.eraseRow(t, &o, r) {
+			if e.eraseRow(t, &o, r, c.Imported) {
 				result.Count++
 			}
 		})
@@ -57,7 +59,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // eraseRow deletes, anonymizes or scrubs a row. It reports false if the row does not match.
-func (e *Erasure) eraseRow(t *txn, o *RowOwner, r Row) bool {
+func (e *Erasure) eraseRow(t *txn, o *RowOwner, r Row, imported bool) bool {
 	if !e.Concerns(r.Key, r.Value) {
 		return t.AtLevel(11) && e.scrub(t, r)
 	}
@@ -66,7 +68,7 @@ func (e *Erasure) eraseRow(t *txn, o *RowOwner, r Row) bool {
 		eraseConversationRow(conv, r.Key)
 	case o.User == e.User && !o.Timer:
 		eraseUser(t, userScope(o.App, o.User))
-	case e.Imported && o.table == tableMember && !o.Timer && conv.mirrorsSource():
+	case imported && o.table == tableMember && !o.Timer && conv.mirrorsSource():
 		eraseImportedMember(conv, e.User)
 	case e.owns(o, r.Value):
 		eraseOwnedRow(conv, e.User, o, r)

@@ -14,10 +14,6 @@ type Erasure struct {
 	App          wire.AppID          `json:"app" help:"the app's id"`
 	User         wire.UserID         `json:"user,omitempty" help:"the erased user's id"`
 	Conversation wire.ConversationID `json:"conversation,omitempty" help:"the erased conversation's id"`
-
-	// Imported means that an import repeats an erasure in its source. The import's other records then say who owns the
-	// user's groups. It needs format level 23.
-	Imported bool `json:"-"`
 }
 
 // Erased replaces the id of an erased user. Nobody can sign in with it, because valid ids have no control characters.

@@ -28,7 +28,7 @@ func TestImportedErasureLeavesTheSuccessorToTheImport(t *testing.T) {
 		s.imports(id, "aaaa", `conversation "preset":"managed","creator":"zoe","updated":@1`, `member "user":"ann"`, `member "user":"bob"`, `member "user":"zoe","role":"owner"`)
 	}
 	s.done("", &AddMembers{"used", []wire.UserID{"cat"}})
-	s.erase(Erasure{User: "zoe", Imported: true})
+	s.eraseWith(Erase{User: "zoe", Imported: true})
 	if remarks := s.imports("tea", "cc", `conversation "preset":"managed","name":"T","updated":@2`, `member "user":"bob","role":"owner"`); remarks != "||" {
 		t.Errorf("the remarks are %s", remarks)
 	}
@@ -63,7 +63,7 @@ func TestErasureIsNoLocalEdit(t *testing.T) {
 func TestOldRecordRestoresNoTextOfAnErasedCreator(t *testing.T) {
 	s := newRecordScenario(t)
 	s.imports("own", "aa", `conversation "name":"SECRET","creator":"zoe"`, `member "user":"zoe","role":"owner"`)
-	s.erase(Erasure{User: "zoe", Imported: true})
+	s.eraseWith(Erase{User: "zoe", Imported: true})
 	c := s.command("own", `conversation "name":"SECRET"`)
 	c.Records[0].(*format.Conversation).Creator = Erased // as the loader sends it
 	if letters, _ := s.describe(s.done("", c).Data); letters != "k" || s.holding("SECRET") != 0 {

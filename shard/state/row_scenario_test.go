@@ -276,9 +276,13 @@ func (s *rowScenario) rows() (rows []Row) {
 
 // erase proposes [Erase] until no row is concerned, as a shard's leader does.
 func (s *rowScenario) erase(e Erasure) {
-	e.App = worldApp
+	s.eraseWith(Erase{User: e.User, Conversation: e.Conversation})
+}
+
+func (s *rowScenario) eraseWith(command Erase) {
+	e := Erasure{App: worldApp, User: command.User, Conversation: command.Conversation}
 	for range 10 {
-		c := &Erase{User: e.User, Conversation: e.Conversation, Imported: e.Imported}
+		c := new(command)
 		rows := s.rows()
 		view, err := s.shards[0].View()
 		if err != nil {

@@ -75,7 +75,7 @@ func (*ImportHost) DeviceColumns(d *format.Device) (map[string]json.RawMessage, 
 // EraseUser implements [loader.HistoryHost]. An erasure can take longer than a batch, so it continues after ctx has
 // ended, and its result waits for the repeated batch.
 func (h *ImportHost) EraseUser(ctx context.Context, app wire.AppID, user wire.UserID) (found bool, _ error) {
-	target := state.Erasure{App: app, User: user, Imported: true}
+	target := state.Erasure{App: app, User: user}
 	job, isNew := h.erasureOf(target)
 	if job == nil {
 		return false, errErasuresRunning

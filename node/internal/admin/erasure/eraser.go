@@ -57,8 +57,17 @@ func NewEraser(filters *Filters, world func(context.Context) cluster.World, rout
 	return &Eraser{filters: filters, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
 }
 
+// Origin says who has asked for an erasure.
+type Origin uint8
+
+// The origins.
+const (
+	ByAdmin  Origin = iota
+	ByImport        // see [state.Erase.Imported]
+)
+
 // Erase erases a user or a conversation. For a user, it first ends their sessions.
-func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
+func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin) (adminapi.Erased, error) {
 	proof := adminapi.Erased{Erasure: target}
 	ownRows := 0 // rows that may exist only because of this erasure
 	marked, err := e.filters.mark(ctx, &target)
@@ -74,7 +83,7 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 			ownRows = state.KickRows
 		}
 	}
-	request := Sweep{Erasure: target, ByImport: target.Imported, Thorough: cluster.KnowsRules(e.table())}
+	request := Sweep{Erasure: target, ByImport: origin == ByImport, Thorough: cluster.KnowsRules(e.table())}
 	proof.OldNodes = !request.Thorough
 	for more := true; more; {
 		sweeps, err := e.sweepUntilClean(ctx, request, &proof)

@@ -17,7 +17,7 @@ type rowBatch struct {
 func (b *rowBatch) add(e *state.Erasure, key []byte) {
 	i := slices.IndexFunc(b.commands, func(c *state.Erase) bool { return c.User == e.User && c.Conversation == e.Conversation })
 	if i < 0 {
-		i, b.commands = len(b.commands), append(b.commands, &state.Erase{User: e.User, Conversation: e.Conversation, Imported: e.Imported})
+		i, b.commands = len(b.commands), append(b.commands, &state.Erase{User: e.User, Conversation: e.Conversation})
 	}
 	b.commands[i].Rows = append(b.commands[i].Rows, state.Row{Key: bytes.Clone(key)})
 	b.rows++

@@ -26,7 +26,7 @@ const rowsPerCommand = 250
 type Sweep struct {
 	state.Erasure
 	cluster.Life
-	// ByImport carries [state.Erasure.Imported], which is not part of the API's JSON.
+	// ByImport sets [state.Erase.Imported].
 	ByImport bool `json:"by_import,omitempty"`
 
 	Read  int `json:"read"`  // number of the app's rows that were scanned
@@ -83,10 +83,10 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if err != nil {
 		return s, errors.Join(err, view.Close())
 	}
-	s.Imported = s.ByImport
 	var batch rowBatch
 	flush := func() {
 		view.Fail(tasks.All(batch.commands, func(_ int, c *state.Erase) error {
+			c.Imported = s.ByImport && c.User != ""
 			_, err := propose.As(ctx, w.router, kernel.Header{App: s.App}, jobQueue, c)
 			return err
 		}))
