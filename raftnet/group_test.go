@@ -16,6 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// withRunningGroup runs body in virtual time, once a group's leader has written the commands 1 to 10.
+func withRunningGroup(t *testing.T, seed uint64, body func(t *testing.T, g *group, leader *replica)) {
+	virtual.Test(t, func(t *testing.T) {
+		g := newGroup(t, seed)
+		g.startAll()
+		defer g.stopAll()
+		l := g.leader()
+		g.write(l, 1, 10)
+		body(t, g, l)
+	})
+}
+
 func TestGroupElectsAndReplicates(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		g := newGroup(t, 1)
@@ -43,12 +55,7 @@ func TestGroupElectsAndReplicates(t *testing.T) {
 }
 
 func TestLeaderDiesAndAnotherFollows(t *testing.T) {
-	virtual.Test(t, func(t *testing.T) {
-		g := newGroup(t, 2)
-		g.startAll()
-		defer g.stopAll()
-		l := g.leader()
-		g.write(l, 1, 10)
+	withRunningGroup(t, 2, func(t *testing.T, g *group, l *replica) {
 		g.stop(l.id)
 		start := time.Now()
 		g.write(g.leader(), 11, 20)
@@ -60,12 +67,7 @@ func TestLeaderDiesAndAnotherFollows(t *testing.T) {
 }
 
 func TestPreVote(t *testing.T) {
-	virtual.Test(t, func(t *testing.T) {
-		g := newGroup(t, 3)
-		g.startAll()
-		defer g.stopAll()
-		l := g.leader()
-		g.write(l, 1, 10)
+	withRunningGroup(t, 3, func(t *testing.T, g *group, l *replica) {
 		term := l.raft.CurrentTerm()
 		lonely := g.others(l.id)[0]
 		g.net.isolate(lonely, g.others(lonely)...)
@@ -229,12 +231,7 @@ func TestShutdownDoesNotWaitForAnswers(t *testing.T) {
 // TestFollowerComesBackSoon: raft waits up to 10 s between attempts at a
 // follower that failed often; the transport's patience must hide that.
 func TestFollowerComesBackSoon(t *testing.T) {
-	virtual.Test(t, func(t *testing.T) {
-		g := newGroup(t, 9)
-		g.startAll()
-		defer g.stopAll()
-		l := g.leader()
-		g.write(l, 1, 10)
+	withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
 		gone := g.others(l.id)[0]
 		g.net.isolate(gone, g.others(gone)...)
 		g.write(l, 11, 20)

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"testing"
 	"time"
-
-	"github.com/quorate/quorate/virtual"
 )
 
 // TestFollowerCatchesUpOverASlowLink has a backlog that takes 40 s at the link's rate. The follower returns before its
@@ -13,12 +11,7 @@ import (
 func TestFollowerCatchesUpOverASlowLink(t *testing.T) {
 	for _, absence := range []time.Duration{0, 5 * time.Second, time.Minute} {
 		t.Run(fmt.Sprint(absence), func(t *testing.T) {
-			virtual.Test(t, func(t *testing.T) {
-				g := newGroup(t, 9)
-				g.startAll()
-				defer g.stopAll()
-				l := g.leader()
-				g.write(l, 1, 10)
+			withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
 				slow := g.others(l.id)[0]
 				g.net.isolate(slow, g.others(slow)...)
 				for range 100 {

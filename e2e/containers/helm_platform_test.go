@@ -16,9 +16,7 @@ import (
 // render returns what "helm template" prints, also if it fails.
 func render(t *testing.T, dir string, args ...string) string {
 	t.Helper()
-	if _, err := exec.LookPath("helm"); err != nil {
-		t.Skip("this needs helm")
-	}
+	needHelm(t)
 	out, _ := exec.Command("helm", append([]string{"template", "quorate", dir, "--kube-version", "1.30.0", "--set", "image.repository=quorate"}, args...)...).CombinedOutput()
 	return string(out)
 }

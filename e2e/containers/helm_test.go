@@ -17,11 +17,16 @@ type installed struct {
 	chat  *chat
 }
 
-// withChart starts the pods with the first seed last.
-func withChart(t *testing.T, body func(*installed)) {
+func needHelm(t *testing.T) {
+	t.Helper()
 	if _, err := exec.LookPath("helm"); err != nil {
 		t.Skip("this needs helm")
 	}
+}
+
+// withChart starts the pods with the first seed last.
+func withChart(t *testing.T, body func(*installed)) {
+	needHelm(t)
 	inSandbox(t, func(s *sandbox) {
 		_, err := output(exec.Command("helm", "lint", "--strict", chart, "--set", "image.repository=quorate"))
 		s.check(err)

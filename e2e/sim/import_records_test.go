@@ -47,7 +47,7 @@ func (s *stage) importHistory(importID int64, ids []string, version int) {
 }
 
 func (s *stage) expectHistory(c *client.Client, ids []string, version int) {
-	time.Sleep(quietFor)
+	time.Sleep(quietFor) // in virtual time
 	s.awaitAgreement()
 	chats, err := c.Chats().List(s.ctx, client.ChatQuery{})
 	if err != nil {

@@ -87,7 +87,7 @@ func (s *stage) importPages(b loader.Batch, items ...string) {
 
 // expectImported checks that the first version of everything is there, or that nothing is.
 func (s *stage) expectImported(c *client.Client, ids []string, there bool) {
-	time.Sleep(quietFor)
+	time.Sleep(quietFor) // in virtual time
 	s.awaitAgreement()
 	chats, err := c.Chats().List(s.ctx, client.ChatQuery{})
 	if err != nil {
