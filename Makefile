@@ -140,14 +140,14 @@ race-all:
 
 # Real processes on loopback, except for "make limits". SHORT=1 leaves out the slow tests.
 e2e: build ## Test real processes, with killed nodes
-	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 -skip='^TestLimits$$' ./e2e
+	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 -skip='^Test(Limits|MemoryLimit)$$' ./e2e
 
 e2e-quick: SHORT := 1
 e2e-quick: e2e
 
 # The time and memory of the most expensive request of each route.
 limits: build
-	$(GOTEST) -count=1 -tags=e2e -run='^TestLimits$$' ./e2e
+	$(GOTEST) -count=1 -tags=e2e -run='^Test(Limits|MemoryLimit)$$' ./e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build

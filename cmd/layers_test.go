@@ -90,6 +90,7 @@ var layers = map[string]int{
 	"internal/loss":                             1,
 	"internal/mailer":                           1,
 	"internal/mailer/mailertest":                1,
+	"internal/memlimit":                         0,
 	"internal/netprefix":                        0,
 	"internal/objectacl":                        0,
 	"internal/oidc":                             2,

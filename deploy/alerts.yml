@@ -97,6 +97,21 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The disk of {{ $labels.instance }} is over 85 % full. Free some space, or add a node."}
+      - alert: QuorateMemoryFull
+        expr: quorate_memory_full == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} is near its memory limit and refuses sign-ins. Add nodes, or raise the limit."}
+      - alert: QuorateMemoryFills
+        expr: quorate_memory_used_bytes / (quorate_memory_threshold_bytes > 0) > 0.85
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has little memory left for more sessions. Add nodes, or raise its limit."}
+      - alert: QuorateThumbnailsSkipped
+        expr: increase(quorate_thumbnails_skipped_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has too little memory for the thumbnails of some images. Raise its limit to 1 GiB."}
       - alert: QuorateSendsSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(quorate_command_duration_seconds_bucket[5m]))) > 0.5
         for: 10m

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/oidc"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/gate"
@@ -75,8 +76,9 @@ type Env struct {
 	Fatal  func(error)
 	Logger *slog.Logger
 
-	public *acme.Server // serves ACME challenges and certificates on the client ports; nil in a simulator
-	warmUp func()       // builds the process's lookup tables; if nil, they are built on first use
+	public *acme.Server   // serves ACME challenges and certificates on the client ports; nil in a simulator
+	meter  memlimit.Meter // measures the process's memory; if nil, the node never refuses sign-ins for lack of it
+	warmUp func()         // builds the process's lookup tables; if nil, they are built on first use
 
 	bucketTransport http.RoundTripper // connects to the S3 store of Config.Files; nil means the real network
 	providerClient  oidc.Client       // fetches the keys of identity providers; nil means the real network
@@ -123,8 +125,8 @@ type Machine struct {
 	// Processors is the number of processors that the node may use. It can differ from the number of Go threads.
 	// Default: GOMAXPROCS.
 	Processors int
-	// Memory is the number of bytes that the node is allowed to use. The in-memory indexes and the cache of stored rows
-	// each get a share of this memory. If Memory is zero, the indexes and the cache get their minimum sizes.
+	// Memory is the number of bytes that the node is allowed to use. Its caches, indexes and thumbnails each get a
+	// share of this memory. If Memory is zero, they get the sizes for a small machine.
 	Memory uint64
 	// DecodedRows is how many decoded rows (key-value pairs of its state) a shard caches, for each kind of row. The
 	// default is several thousand.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/internal/admin/appdelete"
@@ -64,6 +65,7 @@ import (
 type Node struct {
 	cfg         Config
 	env         Env
+	budgets     memlimit.Budgets
 	plainLogger *slog.Logger // for packages that add the node's id themselves
 	started     time.Time    // only its monotonic reading is used
 	serving     atomic.Bool
@@ -102,6 +104,7 @@ type Node struct {
 	providers   *idp.Providers
 	erased      *apps.ErasedUsers
 	signIns     *admission.SignIns
+	memory      *memlimit.Guard // refuses sign-ins near the memory limit
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter
 	files       filestore.Stores
@@ -172,7 +175,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	if err := cfg.Validate(); err != nil {
 		return fmt.Errorf("configuration: %w", err)
 	}
-	n := &Node{cfg: cfg, env: env, started: time.Now(), parts: newStack(env.Logger.With("node", cfg.Node))}
+	n := &Node{cfg: cfg, env: env, budgets: memlimit.For(env.Memory), started: time.Now(), parts: newStack(env.Logger.With("node", cfg.Node))}
 	n.env.Logger = env.Logger.With("node", cfg.Node)
 	n.plainLogger = env.Logger
 	n.useClusterTime()
@@ -183,6 +186,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	n.env.Fatal = func(err error) { env.Fatal(n.recovery.Record(err)) }
 	cfg.warnAddressMismatch(n.env.Logger)
 	cfg.warnInvalidPorts(n.env.Logger)
+	n.logMemoryLimit()
 	opening, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	n.abortOpen = abort

@@ -39,7 +39,7 @@ func (n *Node) serveClients(ctx context.Context) error {
 	web := n.web()
 	opened, err := n.env.Clients(ctx, func(conn transport.ClientConn) {
 		if n.tunneling() {
-			n.tunnels.ServeNative(conn)
+			n.tunnelNative(conn)
 			return
 		}
 		sessions.Serve(context.Background(), conn, newSession(conn), n.env.Logger)
@@ -55,6 +55,7 @@ func (n *Node) serveClients(ctx context.Context) error {
 		n.openTunnels(newSession, web.tunneled)
 	}
 	n.parts.run("connectivity", n.links.Run)
+	n.parts.run("memory guard", n.memory.Run)
 	draining := false
 	n.parts.run("drain of sessions", eachTable(n.tables, func(t *cluster.Table) {
 		own, _ := t.Node(n.cfg.Node)

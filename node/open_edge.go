@@ -61,7 +61,8 @@ func (n *Node) openEdge(context.Context) error {
 	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Status)
 	n.load = admission.NewController(n.env.Processors, n.env.Logger)
 	n.load.ShardFull = n.router.Overloaded
-	n.signIns = admission.NewSignIns(n.load)
+	n.memory = n.newMemoryGuard()
+	n.signIns = admission.NewGuardedSignIns(n.load, n.admitSession)
 	n.providers = n.newProviders()
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
@@ -70,7 +71,9 @@ func (n *Node) openEdge(context.Context) error {
 		Admission: n.load, Files: n.newAttachments(), Quorums: n.links,
 		Export: (&export.Exporter{Queries: n.shardClient.Queries(), Files: &n.files}).Page,
 	}
-	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Admission: n.load, Logger: n.env.Logger})
+	n.lean = leanmessage.New(n.host(), leanmessage.Options{
+		Logins: n.sessions, SignIns: n.signIns, Admission: n.load, MaxUnsentBytes: n.budgets.Unsent, Logger: n.env.Logger,
+	})
 	n.parts.push("requests", n.requests.Close)
 	n.parts.run("cursors", n.cursors.Run)
 	n.parts.run("erased users", n.erased.Run)
@@ -119,8 +122,8 @@ func (n *Node) newSessions(incarnation string) *sessions.Manager {
 		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorAuth().Operator,
 		Table: n.tables.Table, Apps: n.apps, Providers: n.providers, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter, SignIns: n.signIns,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
-		BaseURL: n.baseURL,
-		Gossip:  n.currentGossip, CollectGarbage: n.env.Collect, Tasks: n.requests, Wall: n.env.Wall, Logger: n.env.Logger,
+		BaseURL: n.baseURL, MemoryFull: n.memory.Full,
+		Gossip: n.currentGossip, CollectGarbage: n.env.Collect, Tasks: n.requests, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 }
 

@@ -101,7 +101,7 @@ func (n *Node) startEdgeJobs(context.Context) error {
 	n.balancer = edges.NewBalancer(edges.BalancerOptions{
 		Directory: n.edges, Peers: n.mux, Logger: n.env.Logger,
 		Clients:   func() int { return n.sessions.Len() + n.lean.Len() + n.tunnels.Len() },
-		Accepting: func() bool { return n.serving.Load() && n.links.Isolated() == nil },
+		Accepting: func() bool { return n.serving.Load() && n.links.Isolated() == nil && !n.memory.Full() },
 		Shed: func(clients int, force bool) {
 			clients -= n.tunnels.Shed(clients, force)
 			n.lean.Shed(clients - n.sessions.Shed(clients, force))

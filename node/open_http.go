@@ -25,8 +25,8 @@ type WebHandlers struct {
 	Plain http.Handler
 	// Lean serves a WebSocket that uses the LeanMessage protocol.
 	Lean func(*transport.LeanSocket)
-	// Isolated returns an error if the node is cut off from the cluster. New LeanMessage sockets are then refused. The
-	// field may be nil.
+	// Isolated returns an error if the node is cut off from the cluster, or is near its memory limit. New LeanMessage
+	// sockets are then refused. The field may be nil.
 	Isolated func() error
 
 	tunneled http.Handler // serves requests that are forwarded by keyless edges (client-only nodes without app keys); nil on an edge node
@@ -69,7 +69,7 @@ func (n *Node) web() WebHandlers {
 	web := WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.serveLean(s) },
-		Isolated: n.links.Isolated,
+		Isolated: n.admitLeanSocket,
 	}
 	if n.cfg.isEdge() {
 		patterns := make([]string, len(appRoutes))

@@ -24,6 +24,7 @@ func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
 		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Table: n.table, Replicas: n.shards,
 		Certs: n.env.Certificates, Sessions: n.connectedSessions, Tunnels: n.tunnelsLeft, Links: n.links, Admission: n.load,
+		Memory: n.memoryStatus,
 	}
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
@@ -35,7 +36,10 @@ func (n *Node) openHealth(context.Context) error {
 	n.readiness = health.NewReadiness(n.local, n.writeCheck)
 	n.parts.run("readiness", n.readiness.Run)
 	n.status = health.NewCollector(n.cfg.Cluster, n.local, n.mux, n.baseURL)
-	n.rollout = health.NewRollout(n.status, n.readiness)
+	n.rollout = health.NewRollout(n.status, n.readiness, func() bool {
+		_, exists := n.edges.Other(n.cfg.Node, "")
+		return exists
+	})
 	return nil
 }
 
@@ -98,6 +102,7 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectACME(v, n.table().Domains())
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
+	monitor.CollectMemory(v, n.memory.Status(), n.memoryStatus().SkippedThumbnails)
 	monitor.CollectConnections(v, n.listeners.Metrics())
 	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
 	v.Gauge("leanmessage_connections", "LeanMessage connections whose sessions run on this node.", float64(n.lean.Len()))

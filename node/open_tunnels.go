@@ -24,7 +24,7 @@ const tunnelDrainInterval = time.Second
 // Such an edge passes each client's connection to a storage node, on a stream that is called a tunnel.
 func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Session, web http.Handler) {
 	n.tunneled = tunnel.NewServer(tunnel.ServerOptions{
-		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Grace: presence.Lease, Logger: n.env.Logger,
+		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Admit: n.admitSession, Grace: presence.Lease, Logger: n.env.Logger,
 		Lean: n.lean.ServeTunnel, HTTP: web, Draining: n.drainsTunnels,
 		Native: func(ctx context.Context, conn *tunnel.NativeConn) {
 			s := newSession(conn)

@@ -13,7 +13,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
 	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/listeners/certs"
 	"github.com/quorate/quorate/node/internal/meta/membership"
@@ -34,13 +36,15 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 		return Env{}, err
 	}
 	memory := oslimit.AvailableMemory()
-	cache, cacheGrowth := oslimit.BlockCacheBytes(memory, cfg.SharedMachine)
-	sockets := listeners.New(cfg.listenerOptions(certificates, logger.With("node", cfg.Node)))
+	budgets := memlimit.For(memory)
+	ports := cfg.listenerOptions(certificates, logger.With("node", cfg.Node))
+	ports.Pending = budgets.Pending
+	sockets := listeners.New(ports)
 	env := Env{
 		Certificates: certificates, Ports: sockets.Listen, Clients: openSockets(sockets), public: &sockets.Public, warmUp: search.Prepare,
-		Web:    web,
-		Stores: raftlog.Options{CacheBytes: cache, CacheGrowthBytes: cacheGrowth}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
-		Wall: clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,
+		Web: web, Stores: storeOptions(budgets, cfg.SharedMachine), meter: memlimit.Process{Anonymous: monitor.AnonymousBytes},
+		Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory, DecodedRows: budgets.DecodedRows},
+		Wall:    clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,
 		Nodes: &tlsNetwork{NodeDialer: transport.NewNodeDialer(certificates.NodeCredentials()), addr: cfg.Listen.Peer, credentials: certificates.NodeCredentials(), logger: logger},
 		Meta: func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error) {
 			bolt, err := cluster.OpenBolt(dir, cluster.BoltOptions{Fatal: fatal, Logger: logger})
@@ -57,6 +61,16 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 		logger.Warn("gossip.key is not set: nodes do not hear of each other, and clients may be sent to one that is down", "node", cfg.Node)
 	}
 	return env, err
+}
+
+// storeOptions sizes the stores' buffers. On a machine that several nodes share, the block cache starts small, and
+// grows with the stored data.
+func storeOptions(b memlimit.Budgets, sharedMachine bool) raftlog.Options {
+	o := raftlog.Options{CacheBytes: b.BlockCache, MemTableBytes: int(b.MemTable), RecentTotalBytes: int(b.RecentEntries)}
+	if sharedMachine {
+		o.CacheBytes, o.CacheGrowthBytes = b.MinBlockCache, b.BlockCache-b.MinBlockCache
+	}
+	return o
 }
 
 func (c Config) listenerOptions(certificates *Certificates, logger *slog.Logger) listeners.Options {

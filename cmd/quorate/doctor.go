@@ -19,7 +19,7 @@ type doctorCmd struct {
 
 // Help returns the extended text for --help.
 func (doctorCmd) Help() string {
-	return "Checks nodes, who answers at their addresses, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
+	return "Checks nodes, who answers at their addresses, shards, versions, certificates, clocks, disks, memory, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
 }
 
 // Run has a node check the cluster, and prints the findings.

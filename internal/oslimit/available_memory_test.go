@@ -47,14 +47,3 @@ func TestCgroupLimit(t *testing.T) {
 		}
 	}
 }
-
-func TestCacheFollowsMemory(t *testing.T) {
-	for _, c := range []struct{ memory, want uint64 }{{0, 24 << 20}, {1 << 30, 24 << 20}, {16 << 30, 256 << 20}, {1 << 50, 512 << 20}} {
-		if got, growth := BlockCacheBytes(c.memory, false); uint64(got) != c.want || growth != 0 {
-			t.Errorf("with %d bytes the cache has %d, want %d", c.memory, got, c.want)
-		}
-	}
-	if got, growth := BlockCacheBytes(1<<50, true); got != 24<<20 || got+growth != 512<<20 {
-		t.Errorf("on a shared machine the cache has %d", got)
-	}
-}

@@ -6,15 +6,12 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/optional"
 )
 
-const (
-	// smallRequest is the size limit of a small request, in bytes held. A small request never waits in [Budget.Admit].
-	smallRequest = 256 << 10
-	// minMemory is the least memory that NewPool assumes a node to have.
-	minMemory = 1 << 30
-)
+// smallRequest is the size limit of a small request, in bytes held. A small request never waits in [Budget.Admit].
+const smallRequest = 256 << 10
 
 // Pool admits large requests based on the bytes that all requests of a node hold. Each counted byte takes about five
 // bytes of process memory for decoding, encoding and garbage collection.
@@ -30,8 +27,8 @@ type Pool struct {
 
 // NewPool returns the pool for a node that may use the given bytes of memory.
 func NewPool(memory uint64) *Pool {
-	bytes := int64(min(max(memory, minMemory), 1<<50))
-	return &Pool{soft: bytes / 32, hard: bytes / 8, permit: make(chan struct{}, 1)}
+	bytes := memlimit.For(memory).Requests
+	return &Pool{soft: bytes / 4, hard: bytes, permit: make(chan struct{}, 1)}
 }
 
 // PoolOf returns the pool of the given host, which is usually the node that serves the request. It returns nil if the

@@ -12,7 +12,8 @@ type key struct {
 // entry is a cached thumbnail, or a cached failure to make one.
 type entry struct {
 	key     key
-	data    []byte // nil for a cached ErrPicture
+	data    []byte // nil for a cached failure
+	err     error  // that failure, which is an ErrPicture
 	readers int    // number of HTTP responses that are currently sending this entry's data
 }
 

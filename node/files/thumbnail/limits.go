@@ -6,13 +6,15 @@ import (
 	"image"
 	"io"
 	"time"
+
+	"github.com/quorate/quorate/internal/memlimit"
 )
 
 // The limits of one thumbnail.
 const (
-	maxFile      = 32 << 20  // bytes; LeanCloud allows 20 MB
-	maxImageSide = 1<<16 - 1 // pixels, as in JPEG and GIF; a longer side might overflow the 32-bit sums in scale.go
-	maxMemory    = 192 << 20 // enough for a progressive JPEG of 12 megapixels without subsampling
+	maxFile      = memlimit.MaxImageFiles // bytes; LeanCloud allows 20 MB
+	maxImageSide = 1<<16 - 1              // pixels, as in JPEG and GIF; a longer side might overflow the 32-bit sums in scale.go
+	maxMemory    = memlimit.MaxImageRendering
 	maxTime      = 1250 * time.Millisecond
 	maxThumbnail = 16 << 20 // bytes, encoded
 
@@ -23,6 +25,9 @@ const (
 // errCost is an ErrPicture for a thumbnail that is too expensive. A smaller thumbnail of the same image may still be
 // possible.
 var errCost = fmt.Errorf("%w: the thumbnail would take too much memory or time", ErrPicture)
+
+// ErrMemory is an [ErrPicture] for a thumbnail that exceeds this node's budget. A node with more memory could make it.
+var ErrMemory = fmt.Errorf("%w: the node's memory limit is too small for the thumbnail", ErrPicture)
 
 // sizeOf returns the size of a file, and rewinds it. It returns ErrPicture for a file larger than maxFile.
 func sizeOf(from io.Seeker) (int64, error) {
@@ -55,7 +60,7 @@ func newPlan(file []byte, w Wanted) (*plan, error) {
 		return nil, ErrPicture
 	}
 	p := fullSizePlan(file, picture, w, decoding)
-	standard = standard && p.cost.allowed()
+	p.reducible, standard = reduced, standard && p.cost.allowed()
 	if reduced && (!standard || picture.Width*picture.Height > maxFullJPEG) && p.reduceJPEG() {
 		return p, nil
 	}
@@ -92,6 +97,14 @@ func (p *plan) reduceJPEG() bool {
 	}
 	p.eighths, p.part, p.cost = eighths, part, c
 	return true
+}
+
+// fit reports whether the plan needs at most the given bytes, if necessary after changing it to a reduced scale.
+func (p *plan) fit(budget int64) bool {
+	if p.cost.memory > budget && p.reducible && p.eighths == 0 {
+		p.reduceJPEG()
+	}
+	return p.cost.memory <= budget
 }
 
 func (c cost) allowed() bool { return c.memory <= maxMemory && c.time <= maxTime }

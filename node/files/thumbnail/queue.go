@@ -5,17 +5,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"runtime"
 	"runtime/metrics"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
+
+	"github.com/quorate/quorate/internal/memlimit"
 )
 
-// A Service holds at most maxFile bytes of loaded files, maxMemory for rendering and cacheBytes of results.
 const (
-	cacheBytes = 64 << 20
 	maxJobs    = 256 // different thumbnails that are queued or being rendered
 	maxLoading = 4   // source files open at once; a low limit leaves the file store's capacity for downloads
 
@@ -35,8 +37,13 @@ type Source struct {
 	Open func(ctx context.Context) (io.ReadSeekCloser, error)
 }
 
-// Service makes and caches the thumbnails of a node. It is safe for concurrent use.
+// Service makes and caches the thumbnails of a node, within the node's budgets for loaded files, for rendering and for
+// results. It is safe for concurrent use.
 type Service struct {
+	budgets memlimit.Budgets
+	inUse   atomic.Int64  // bytes of loaded files, plus the estimates of the running jobs
+	skipped atomic.Uint64 // jobs that ended with ErrMemory
+
 	start func(task func(ctx context.Context)) // see [NewService]
 
 	loading *semaphore.Weighted // number of files being read
@@ -64,11 +71,20 @@ type job struct {
 // NewService returns a Service with an empty cache. The callback start must run a task in a goroutine. At shutdown, the
 // caller must cancel the task's context and wait for that goroutine.
 func NewService(start func(task func(ctx context.Context))) *Service {
+	return NewServiceWithin(math.MaxUint64, start)
+}
+
+// NewServiceWithin is like [NewService], for a node that may use the given bytes of memory in all. 0 means unknown.
+func NewServiceWithin(memory uint64, start func(task func(ctx context.Context))) *Service {
+	b := memlimit.For(memory)
 	return &Service{
-		start: start, loading: semaphore.NewWeighted(maxLoading), loaded: semaphore.NewWeighted(maxFile), memory: semaphore.NewWeighted(maxMemory),
-		minShare: maxMemory / int64(max(runtime.GOMAXPROCS(0)/2, 1)), render: (*plan).render, cache: newCache(cacheBytes), jobs: map[key]*job{},
+		budgets: b, start: start, loading: semaphore.NewWeighted(maxLoading), loaded: semaphore.NewWeighted(b.ImageFiles), memory: semaphore.NewWeighted(b.ImageRendering),
+		minShare: b.ImageRendering / int64(max(runtime.GOMAXPROCS(0)/2, 1)), render: (*plan).render, cache: newCache(int(b.ImageCache)), jobs: map[key]*job{},
 	}
 }
+
+// Usage returns the bytes that the running jobs take, and how many jobs have ended with [ErrMemory].
+func (s *Service) Usage() (bytes int64, skipped uint64) { return s.inUse.Load(), s.skipped.Load() }
 
 // Get returns a thumbnail. The caller must not modify the data, and must call release exactly once after sending the
 // data. ErrPicture is the only permanent error. Get does not check that the source still exists.
@@ -97,7 +113,7 @@ func (s *Service) Get(ctx context.Context, source Source, w Wanted) (data []byte
 	case e == nil:
 		return nil, nil, ErrBusy
 	case e.data == nil:
-		return nil, nil, ErrPicture
+		return nil, nil, e.err
 	}
 	return e.data, func() {
 		s.mu.Lock()
@@ -147,7 +163,12 @@ func (s *Service) run(ctx context.Context, j *job) {
 		return
 	}
 	defer s.loaded.Release(int64(len(file)))
+	s.inUse.Add(int64(len(file)))
+	defer s.inUse.Add(-int64(len(file)))
 	p, err := newPlan(file, j.key.wanted)
+	if err == nil && !p.fit(s.budgets.ImageRendering) {
+		err = ErrMemory
+	}
 	if err != nil {
 		s.finish(j, nil, err)
 		return
@@ -162,9 +183,11 @@ func (s *Service) run(ctx context.Context, j *job) {
 	ctx, stop := context.WithTimeout(ctx, renderTimeout)
 	defer stop()
 	before := heapMetric(metricAllocated)
+	s.inUse.Add(p.cost.memory)
 	data, err := s.render(p, ctx)
+	s.inUse.Add(-p.cost.memory)
 	s.finish(j, data, err)
-	collectGarbage(min(p.cost.memory, heapMetric(metricAllocated)-before))
+	s.collectGarbage(min(p.cost.memory, heapMetric(metricAllocated)-before))
 }
 
 // load reads a source file into memory. It acquires the file's length from the semaphore s.loaded. If load succeeds,
@@ -183,6 +206,9 @@ func (s *Service) load(ctx context.Context, source Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if size > s.budgets.ImageFiles {
+		return nil, ErrMemory
+	}
 	if s.loaded.Acquire(ctx, size) != nil {
 		return nil, ErrBusy
 	}
@@ -198,10 +224,15 @@ func (s *Service) finish(j *job, data []byte, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case err == nil, errors.Is(err, errCost):
+	case err == nil:
 		s.cache.add(&entry{key: j.key, data: data})
+	case errors.Is(err, ErrMemory):
+		s.skipped.Add(1)
+		fallthrough
+	case errors.Is(err, errCost):
+		s.cache.add(&entry{key: j.key, err: err})
 	case errors.Is(err, ErrPicture):
-		s.cache.add(&entry{key: key{source: j.key.source}})
+		s.cache.add(&entry{key: key{source: j.key.source}, err: ErrPicture})
 	}
 	j.err = err
 	delete(s.jobs, j.key)
@@ -220,8 +251,8 @@ func heapMetric(name string) int64 {
 // Without a collection, the garbage would still occupy memory during the next job, and the peak memory use might
 // double. collectGarbage does nothing if the live heap is much larger than the job's garbage, because a collection then
 // costs more than it saves.
-func collectGarbage(garbage int64) {
-	if garbage >= maxMemory/4 && heapMetric(metricLive) < 4*garbage {
+func (s *Service) collectGarbage(garbage int64) {
+	if garbage >= s.budgets.ImageRendering/4 && heapMetric(metricLive) < 4*garbage {
 		runtime.GC()
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/virtual"
 )
 
@@ -200,4 +201,40 @@ func TestDecodingStopsWithItsContext(t *testing.T) {
 	if _, err := p.render(ctx); !errors.Is(err, context.Canceled) || errors.Is(err, ErrPicture) {
 		t.Errorf("%v, want an error that is not cached", err)
 	}
+}
+
+func TestSmallNodeReducesOrSkips(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		var tasks sync.WaitGroup
+		defer tasks.Wait()
+		f := &fixture{t: t, Service: NewServiceWithin(memlimit.Minimum, func(task func(context.Context)) { tasks.Go(func() { task(t.Context()) }) })}
+		f.render = func(p *plan, _ context.Context) ([]byte, error) {
+			if used, _ := f.Usage(); p.cost.memory > f.budgets.ImageRendering || used != p.cost.memory+int64(len(p.file)) {
+				t.Errorf("a job takes %d bytes, and %d are counted", p.cost.memory, used)
+			}
+			return []byte{1}, nil
+		}
+		photo := blankJPEG(image.Pt(4032, 3024), []byte{0x11, 0x11, 0x11}, 1, nil)
+		for _, c := range []struct {
+			name, query string
+			file        []byte
+			want        error
+		}{
+			{"photo", "2/h/720/format/jpg", photo, nil},
+			{"photo", "2/h/2000/format/jpg", photo, ErrMemory},
+			{"photo", "2/h/198/format/jpg", photo, nil},
+			{"drawing", "2/h/198", blankPNG(image.Pt(4000, 3000), 6, 8, 0), ErrMemory},
+			{"long file", "2/h/198", append(smallImage(), make([]byte, f.budgets.ImageFiles)...), ErrMemory},
+		} {
+			for range 2 { // the second result is cached
+				if err := f.get(f.source(c.name, c.file), c.query); !errors.Is(err, c.want) {
+					t.Errorf("%s?%s: %v, want %v", c.name, c.query, err, c.want)
+				}
+				tasks.Wait()
+			}
+		}
+		if used, skipped := f.Usage(); used != 0 || skipped != 3 {
+			t.Errorf("%d bytes remain in use, and %d thumbnails were skipped", used, skipped)
+		}
+	})
 }

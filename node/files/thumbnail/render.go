@@ -46,14 +46,15 @@ func readFile(from io.Reader, size int64) ([]byte, error) {
 
 // plan describes how to make one thumbnail. newPlan returns only plans that are within the limits.
 type plan struct {
-	file     []byte
-	picture  Picture
-	metadata metadata
-	wanted   Wanted
-	eighths  int             // decode a JPEG at eighths/8 of its size; 0 means full size, with the standard decoder
-	part     image.Rectangle // the visible area, in the coordinates of the decoded image
-	size     image.Point     // the thumbnail's size, before rotation
-	cost     cost
+	file      []byte
+	picture   Picture
+	metadata  metadata
+	wanted    Wanted
+	reducible bool            // the file is a JPEG that can be decoded at a reduced scale
+	eighths   int             // decode a JPEG at eighths/8 of its size; 0 means full size, with the standard decoder
+	part      image.Rectangle // the visible area, in the coordinates of the decoded image
+	size      image.Point     // the thumbnail's size, before rotation
+	cost      cost
 }
 
 // render decodes, scales and encodes. When ctx ends, the decoder stops at its next read.

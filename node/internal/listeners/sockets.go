@@ -44,6 +44,7 @@ type Options struct {
 
 	TrustedProxies []string
 	PerAddress     int  // how many connections from one network may be open before they have signed in; 0 means the default
+	Pending        int  // the same for all networks together; 0 means the default
 	Plain          bool // no TLS over TCP, because a proxy terminates TLS
 	NoWebTransport bool
 
@@ -93,7 +94,7 @@ func (s *Sockets) Listen(ctx context.Context, startupHandler http.Handler) (io.C
 		return nil, err
 	}
 	s.gate = httpfront.NewStartupGate(startupHandler)
-	opts := transport.EdgeOptions{Logger: s.opts.Logger, MaxPendingPerPrefix: s.opts.PerAddress, Proxies: proxies}
+	opts := transport.EdgeOptions{Logger: s.opts.Logger, MaxPending: s.opts.Pending, MaxPendingPerPrefix: s.opts.PerAddress, Proxies: proxies}
 	opts.HelloBytes = wire.MaxFrameBytes // the token of an identity provider can have several KiB
 	if s.opts.Plain && len(proxies) == 0 && opts.MaxPendingPerPrefix == 0 {
 		opts.MaxPendingPerPrefix = math.MaxInt

@@ -190,8 +190,8 @@ func (m *Manager) OwnURLs() []string {
 	return m.storageURLs()
 }
 
-// storageURLs lists the URLs of the storage nodes. This node comes first, or last if it is stopping or isolated. The
-// others are shuffled. Nodes that gossip cannot reach come after the reachable ones. But if this node is isolated, the
+// storageURLs lists the URLs of the storage nodes. This node comes first, or last if it is stopping, full or isolated.
+// The others are shuffled. Nodes that gossip cannot reach come after the reachable ones. But if this node is isolated, the
 // unreachable nodes are probably the healthy side of a partition, so they come first.
 func (m *Manager) storageURLs() []string {
 	up := m.alive()
@@ -212,7 +212,7 @@ func (m *Manager) storageURLs() []string {
 		return slices.Concat(unreachable, urls, own)
 	}
 	urls = append(urls, unreachable...)
-	if m.stopping.Load() {
+	if m.stopping.Load() || m.opts.MemoryFull() {
 		return append(urls, own...)
 	}
 	return append(own, urls...)

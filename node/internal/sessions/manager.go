@@ -65,6 +65,8 @@ type Options struct {
 	Edges Edges
 	// Isolated returns an error if this node is cut off from the cluster, so that clients should use another node.
 	Isolated func() error
+	// MemoryFull reports whether this node refuses sign-ins for lack of memory.
+	MemoryFull func() bool
 	// CollectGarbage runs the garbage collector. If nil, the runtime alone decides when.
 	CollectGarbage func()
 

@@ -12,9 +12,6 @@ const (
 	socketPages = 2
 	// maxPaging is how many large replies the frontend builds at a time.
 	maxPaging = 32
-	// maxUnsent is the number of unsent bytes, across all sockets, above which the frontend refuses to build a large
-	// reply.
-	maxUnsent = 256 << 20
 )
 
 // paging bounds the memory used by large replies, which are pages of history or of conversations. Such a reply can be
@@ -46,7 +43,7 @@ func (p *paging) reply(ctx context.Context, s *socket, done func(*leanpb.Generic
 		return
 	}
 	defer func() { <-p.slots }()
-	if p.unsent.Load() > maxUnsent {
+	if p.unsent.Load() > s.door.opts.MaxUnsentBytes {
 		done(nil, errorf(CodeInternalError, "too much waits for others to read it, ask again"))
 		return
 	}

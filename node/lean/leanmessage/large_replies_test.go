@@ -58,11 +58,11 @@ func TestALargeReplyIsRefused(t *testing.T) {
 	w := newWorld(t, Options{})
 	p := w.dial()
 	p.open("tom")
-	w.door.paging.unsent.Add(maxUnsent + 1)
+	w.door.paging.unsent.Add(w.door.opts.MaxUnsentBytes + 1)
 	cid := "none"
 	r := p.ask(&leanpb.GenericCommand{Cmd: leanpb.CommandType_logs.Enum(), LogsMessage: &leanpb.LogsCommand{Cid: &cid}})
 	if r.GetErrorMessage().GetCode() != CodeInternalError {
 		t.Errorf("a page while too much waits: %v", r)
 	}
-	w.door.paging.unsent.Add(-maxUnsent - 1)
+	w.door.paging.unsent.Add(-w.door.opts.MaxUnsentBytes - 1)
 }

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/node/internal/sessions/admission"
 )
 
@@ -15,6 +16,8 @@ type Options struct {
 	SignIns *admission.SignIns
 	// Admission delays and refuses commands while the node is overloaded. Default: all are admitted.
 	Admission *admission.Controller
+	// MaxUnsentBytes is how much may wait to be sent on all sockets, before large replies are refused. Default 256 MiB.
+	MaxUnsentBytes int64
 	// LoginTimeout is how long a new socket has to open a session or log a device in, before it is closed. Default 60s.
 	LoginTimeout time.Duration
 	// Silence is the idle timeout: how long a client may send nothing, not even a ping. Clients ping every three
@@ -56,6 +59,9 @@ func (o Options) withDefaults() Options {
 		if *d.field == 0 {
 			*d.field = d.value
 		}
+	}
+	if o.MaxUnsentBytes == 0 {
+		o.MaxUnsentBytes = memlimit.For(0).Unsent
 	}
 	if o.MaxInFlight == 0 {
 		o.MaxInFlight = 64

@@ -31,6 +31,10 @@ func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, 
 		source.Key = string(f.at.App) + "/" + f.content.Bucket + "/" + f.etag()
 	}
 	small, release, err := c.thumbnails.Get(r.Context(), source, wanted)
+	if errors.Is(err, thumbnail.ErrMemory) {
+		rw.Header().Set(thumbnailHeader, "memory")
+		return c.serveOriginal(rw, r, f, "no-store") // another node may have more
+	}
 	if errors.Is(err, thumbnail.ErrPicture) {
 		rw.Header().Set(thumbnailHeader, "unsupported")
 		return c.serveOriginal(rw, r, f, cacheForever)

@@ -85,10 +85,20 @@ type ProcessStatus struct {
 	LinkFaults []LinkFault `json:"link_faults,omitempty"`
 	// Shedding lists the apps whose requests the node refused or delayed in the last minute, most affected first.
 	Shedding []admission.Shed `json:"shedding,omitempty"`
+	Memory   MemoryStatus     `json:"memory,omitzero"`
 
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.
 	Replicas []ReplicaStatus `json:"replicas,omitempty"`
 	Meta     *MetaStatus     `json:"meta,omitempty"`
+}
+
+// MemoryStatus says how near a node is to its memory limit. It is zero for a node of release 0.5.0 or earlier.
+type MemoryStatus struct {
+	Limit int64 `json:"limit_bytes"`
+	Used  int64 `json:"used_bytes"`     // without garbage
+	Full  bool  `json:"full,omitempty"` // the node refuses sign-ins
+	// SkippedThumbnails counts the thumbnails that did not fit the node's budget since it started.
+	SkippedThumbnails uint64 `json:"skipped_thumbnails,omitempty"`
 }
 
 // Disk returns the space on the node's disk.

@@ -57,7 +57,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 	e.checkVersions()
 	e.checkUpgradeHold()
 	e.checkBackups()
-	for _, check := range []string{"nodes", "shards", "versions", "certificates", "clocks", "disks", "udp", "files", "directories", "backups", "keys", "logins", "apps"} {
+	for _, check := range []string{"nodes", "shards", "versions", "certificates", "clocks", "disks", "memory", "udp", "files", "directories", "backups", "keys", "logins", "apps"} {
 		found := slices.DeleteFunc(slices.Clone(e.found), func(f adminapi.Finding) bool { return f.Check != check })
 		if len(found) == 0 {
 			found = []adminapi.Finding{{Level: adminapi.FindingOK, Check: check}}
@@ -143,6 +143,7 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 	if node.Files.Lost > 0 {
 		e.problem("disks", node.ID, fmt.Sprintf("%d uploaded files are on no node", node.Files.Lost), "its log names them")
 	}
+	e.checkMemory(node.ID, node.Memory)
 	e.checkCertificates(node)
 }
 

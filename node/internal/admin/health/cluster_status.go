@@ -161,6 +161,7 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 		warnOfFiles(&s, node)
 		warnOfUnfitLeader(&s, node)
 		warnOfShedding(&s, node)
+		warnOfMemory(&s, node)
 		warnOfNoVote(&s, node, table)
 		c.describe(node, table)
 		node.Replicas, node.Meta = nil, nil

@@ -46,6 +46,7 @@ func warnOfEdges(s *adminapi.Status, now time.Time) {
 			warn(s, "%s", edgeDownWarning(e.ID))
 		}
 		warnOfShedding(s, e)
+		warnOfMemory(s, e)
 		for _, c := range e.Certificates {
 			if warning := c.Warning(e.ID, now); warning != "" {
 				warn(s, "%s", warning)

@@ -43,6 +43,7 @@ type Local struct {
 	Certs     *certs.Manager // may be nil
 	Links     *connectivity.Monitor
 	Admission *admission.Controller
+	Memory    func() adminapi.MemoryStatus
 	Sessions  func() int
 	Tunnels   func() int // number of clients that edge nodes still forward to this node; these clients block a drain of this node; may be nil
 
@@ -62,6 +63,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
 		UptimeMS: time.Since(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(), Shedding: l.Admission.Shedding(),
+		Memory: l.Memory(),
 	}
 	if l.Tunnels != nil {
 		s.TunnelsLeft = l.Tunnels()

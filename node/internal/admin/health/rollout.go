@@ -5,10 +5,12 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/quorum"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -27,12 +29,17 @@ const maxStopWait = time.Hour
 // measuring, an overload would take all nodes out of service, since each follows some shards.
 //
 // The option is a parameter and not a route, so that the same probe works after a rollback to an older release.
+//
+// Only the plain /readyz fails on a node that is near its memory limit. An orchestrator would count that node as down,
+// although it has caught up and serves many clients. That would stall the very rollout that raises the limit.
 type Rollout struct {
 	status    *Collector
 	readiness *Readiness
+	otherEdge func() bool
 
 	caughtUp     atomic.Bool
 	lag, blocker sharedCheck[verdict]
+	room         sharedCheck[bool]
 }
 
 // verdict is the result of a check.
@@ -41,9 +48,10 @@ type verdict struct {
 	began   time.Time
 }
 
-// NewRollout returns the handlers of /stopz and /readyz.
-func NewRollout(status *Collector, readiness *Readiness) *Rollout {
-	return &Rollout{status: status, readiness: readiness}
+// NewRollout returns the handlers of /stopz and /readyz. The function otherEdge reports whether another edge accepts
+// clients.
+func NewRollout(status *Collector, readiness *Readiness, otherEdge func() bool) *Rollout {
+	return &Rollout{status: status, readiness: readiness, otherEdge: otherEdge}
 }
 
 // ServeReady answers /readyz.
@@ -52,11 +60,32 @@ func (r *Rollout) ServeReady(rw http.ResponseWriter, request *http.Request) {
 	switch {
 	case problem != "":
 		r.caughtUp.Store(false)
-	case request.URL.Query().Has("caught-up") && !r.caughtUp.Load():
+	case !request.URL.Query().Has("caught-up"):
+		if r.status.local.Memory().Full && r.roomElsewhere(request.Context()) {
+			problem = fmt.Sprintf("node %s is near its memory limit", r.status.local.ID)
+		}
+	case !r.caughtUp.Load():
 		problem = r.check(request.Context(), &r.lag, quorum.CaughtUp(r.status.local.ID, r.status.linked)).problem
 		r.caughtUp.Store(problem == "")
 	}
 	respond(rw, r.status.local, problem)
+}
+
+// roomElsewhere reports whether another node of this role accepts sign-ins. If none does, a full node stays ready, so
+// that a load balancer still has a target for uploads, back ends and operators.
+func (r *Rollout) roomElsewhere(ctx context.Context) bool {
+	if r.status.local.Meta == nil {
+		return r.otherEdge()
+	}
+	room, _ := r.room.result(ctx, func() bool {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), checkTimeout) // other callers share the result
+		defer cancel()
+		return slices.ContainsFunc(r.status.Neighbours(ctx), func(s adminapi.ProcessStatus) bool {
+			node, _ := r.status.local.Table().Node(s.ID)
+			return s.Up && !s.Memory.Full && node.State == cluster.NodeJoined
+		})
+	})
+	return room
 }
 
 // ServeStop answers /stopz. With the parameter "wait", it holds a failure back for that long, in case the check passes.

@@ -53,6 +53,13 @@ func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
+// warnOfMemory warns if a node refuses sign-ins. Its sessions and replicas keep working, so the cluster stays healthy.
+func warnOfMemory(s *adminapi.Status, node *adminapi.ProcessStatus) {
+	if node.Memory.Full {
+		warn(s, "node %s is near its memory limit of %d MiB, and refuses sign-ins: add nodes, or raise the limit", node.ID, node.Memory.Limit>>20)
+	}
+}
+
 // warnOfShedding names the apps whose load a node is shedding. Shedding keeps the node working, so the cluster stays
 // healthy.
 func warnOfShedding(s *adminapi.Status, node *adminapi.ProcessStatus) {

@@ -56,7 +56,7 @@ func CollectLinks(v *metrics.Values, links []mux.Peer, isolated, ready bool) {
 		v.Flag("peer_relayed", "Whether that link goes through a third node.", link.Via != "", to)
 	}
 	v.Flag("isolated", "Whether the node reaches too little of the cluster, and sends its clients away.", isolated)
-	v.Flag("ready", "Whether /readyz passes.", ready)
+	v.Flag("ready", "Whether /readyz passes, apart from the memory limit.", ready)
 }
 
 // CollectBackups writes the state of scheduled backups, or nothing if status is nil.

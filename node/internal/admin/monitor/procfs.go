@@ -14,6 +14,12 @@ func Resources() (cpu time.Duration, rss uint64) {
 	return cpuTime(), rss
 }
 
+// AnonymousBytes returns the resident memory of the process that no file backs, or 0 except on Linux.
+func AnonymousBytes() uint64 {
+	_, anonymous := residentBytes()
+	return anonymous
+}
+
 // cpuTime returns the CPU time that the process has used.
 func cpuTime() time.Duration {
 	var u syscall.Rusage

@@ -26,6 +26,8 @@ type ServerOptions struct {
 	BaseURL func(address string) string
 	// Isolated returns an error if this node is cut off from the cluster, so that clients should use another node.
 	Isolated func() error
+	// Admit returns an error if this node has no memory for another session. It may be nil.
+	Admit func() error
 	// Draining reports whether the node is being taken out of service, and another node can take its tunnels.
 	Draining func() bool
 	// Grace is how long a session survives if its tunnel breaks while the client is still connected. The client can
@@ -70,6 +72,9 @@ func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 	if err != nil || !isEdge || s.opts.Isolated() != nil || s.opts.Draining() {
 		s.opts.Logger.Debug("tunnel refused", "peer", from, "error", err)
 		return
+	}
+	if o.Protocol != protocolHTTP && s.opts.Admit != nil && s.opts.Admit() != nil {
+		return // the edge tries another node
 	}
 	c := newConn(stream, from, o, s.opts.Table)
 	release, ok := s.limits.admit(c)

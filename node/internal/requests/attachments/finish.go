@@ -132,6 +132,12 @@ func (s *Service) inspectImage(requestCtx context.Context, file state.FileRow) (
 			wanted.Width, wanted.Height = longestSide, side
 		}
 		t, err := s.awaitThumbnail(ctx, file, wanted)
+		if errors.Is(err, thumbnail.ErrMemory) {
+			s.MemoryWarning.Do(func() {
+				s.Logger.Warn("an image lacks a thumbnail, because the node's memory limit is too small for it",
+					"app", file.App, "side", side, "width", picture.Width, "height", picture.Height, "bytes", file.Size)
+			})
+		}
 		if errors.Is(err, thumbnail.ErrPicture) { // no thumbnail can be made, or it would have more bytes than the original
 			break
 		}

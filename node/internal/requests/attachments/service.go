@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"log/slog"
 
+	"golang.org/x/time/rate"
+
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/protocol"
@@ -26,9 +28,11 @@ type Service struct {
 	Shards     *shardclient.Client
 	Store      files.Store
 	Thumbnails *thumbnail.Service
-	Limits     frontend.LimitHost
-	Bans       *userban.Checker
-	Logger     *slog.Logger
+	// MemoryWarning limits how often a thumbnail that does not fit the memory is logged.
+	MemoryWarning rate.Sometimes
+	Limits        frontend.LimitHost
+	Bans          *userban.Checker
+	Logger        *slog.Logger
 
 	uploads, downloads transfers
 }

@@ -18,10 +18,18 @@ import (
 type SignIns struct {
 	controller *Controller
 	waves      *waves
+	room       *func() error // see [NewGuardedSignIns]; may be nil; a pointer, so that the released type stays comparable
 }
 
 // NewSignIns returns a SignIns that takes its permits from c.
 func NewSignIns(c *Controller) *SignIns { return &SignIns{controller: c, waves: newWaves()} }
+
+// NewGuardedSignIns is like [NewSignIns], but sign-ins fail at once as long as room returns an error.
+func NewGuardedSignIns(c *Controller, room func() error) *SignIns {
+	s := NewSignIns(c)
+	s.room = &room
+	return s
+}
 
 // Admit is like AdmitUser, for a user who is not known yet. Admit must not be removed, because the public type
 // leanmessage.Options uses it.
@@ -34,6 +42,11 @@ func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ err
 func (s *SignIns) AdmitUser(ctx context.Context, app wire.AppID, user wire.UserID, maxWait time.Duration) (*Permit, error) {
 	if s == nil {
 		return nil, nil // a nil permit is valid
+	}
+	if s.room != nil {
+		if err := (*s.room)(); err != nil {
+			return nil, err
+		}
 	}
 	s.waves.await(ctx)
 	return s.controller.Admit(ctx, Request{App: app, User: user, Class: SignIn, Patience: maxWait})

@@ -184,29 +184,6 @@ func metaReader(slots wire.SlotRange) raftlog.MetaReader {
 	}
 }
 
-// minIndexBytes is the minimum memory for the indexes.
-const minIndexBytes = 128 << 20
-
-// indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's memory.
-func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
-
-// minSearchBytes is the minimum memory for the search filters, which speed up the search of messages. It is enough for
-// a million short messages.
-const minSearchBytes = 64 << 20
-
-// searchBytes returns the memory limit of the search filters: 1/32 of the node's memory.
-func searchBytes(memory uint64) int64 { return max(packedBytes(memory), minSearchBytes) }
-
-// minPackedBytes is the minimum memory for the cache of encoded rows, [kernel.PackedCache].
-const minPackedBytes = 16 << 20
-
-// packedBytes returns the memory limit of the cache of encoded rows: 1/32 of the node's memory.
-func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } // cannot overflow: it is below 2^59
-
-// keyFilterBytes returns the memory limit of the filter of existing row keys, [kernel.KeyFilter]: 1/256 of the node's
-// memory.
-func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }
-
 // batchBytes returns how many bytes of rows each replica buffers before it writes to the store. A larger batch has two
 // benefits. A row that changes repeatedly is written to the store less often, and more of the written rows are adjacent
 // in the memtable.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/columns"
@@ -112,15 +113,16 @@ type Set struct {
 
 // NewSet returns an empty set. [Set.Open] fills it.
 func NewSet(stores *raftlog.Stores, opts Options) *Set {
+	budgets := memlimit.For(opts.Memory)
 	s := &Set{
 		opts:          opts,
 		storage:       storage{stores},
 		installs:      raftnet.NewLimiter(2),
 		groupCommit:   shard.NewBeat(unbatchedPerProcessor * cmp.Or(opts.Processors, runtime.GOMAXPROCS(0))),
-		indexes:       columns.NewRoom(indexBytes(opts.Memory)),
-		filters:       search.NewCache(searchBytes(opts.Memory)),
-		packed:        kernel.NewPackedCache(packedBytes(opts.Memory)),
-		keys:          kernel.NewKeyFilter(keyFilterBytes(opts.Memory)),
+		indexes:       columns.NewRoom(uint64(budgets.Indexes)),
+		filters:       search.NewCache(budgets.SearchFilters),
+		packed:        kernel.NewPackedCache(budgets.RowCache),
+		keys:          kernel.NewKeyFilter(budgets.KeyFilter),
 		leaderChanged: make(chan struct{}, 1),
 		changing:      make(chan struct{}, 1),
 		warming:       make(chan struct{}, 1),
