@@ -374,9 +374,10 @@ describe.runIf(hasChromium)("an app's own kit", () => {
     const [ann] = await stage.group();
     const page = await stage.show(ann, { custom: {} });
     const field = page.getByRole("textbox", { name: "Message" });
-    await field.pressSequentially("thanks :+1: all `:tada:` 1:100:2 :nope:\n");
+    // The unknown code must be no emoji's keyword either, or Enter would pick that suggestion once it has loaded.
+    await field.pressSequentially("thanks :+1: all `:tada:` 1:100:2 :zzqx:\n");
     await shows(page, stored).toEqual([
-      expect.stringMatching(/^thanks 👍\ufe0f? all `:tada:` 1:100:2 :nope:$/u),
+      expect.stringMatching(/^thanks 👍\ufe0f? all `:tada:` 1:100:2 :zzqx:$/u),
     ]);
     await field.pressSequentially("done :tada:\n");
     await shows(page, stored).toContain("done 🎉");
