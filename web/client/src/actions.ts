@@ -18,6 +18,7 @@ import {
   QuorateError,
   asError,
   errorOfSkipped,
+  hasCode,
   needsUpgrade,
 } from "./errors.js";
 import { encodeRequest } from "./frames.js";
@@ -70,6 +71,16 @@ interface Queued extends StoredAction {
   /** An earlier run or another tab may have sent it. */
   restored?: boolean;
 }
+
+const needlessMarks = /* @__PURE__ */ new WeakSet<object>();
+
+/**
+ * Reports whether an outbox's read mark or receipt was refused with `not_member` or `forbidden`, which is no failure to
+ * show. Visitors and former members have no cursor, and a policy can turn receipts off. An outbox may send such a mark
+ * long after the user has left.
+ */
+export const isNeedlessMark = (error: unknown): boolean =>
+  needlessMarks.has(error as object);
 
 const overlap = (a: Queued, b: Queued) =>
   targetsOf(a.op).some((id) => targetsOf(b.op).includes(id));
@@ -364,6 +375,8 @@ export class Actions extends Live {
     } catch (error) {
       if (stop.signal.aborted && action.offset !== undefined)
         return create(DoneSchema, { offset: action.offset });
+      if (isMark(op) && hasCode(error, "not_member", "forbidden"))
+        needlessMarks.add(error as object);
       // It may have failed because another copy has succeeded, perhaps another tab's. A later edit may have run by now.
       const { code, unheard } = error as QuorateError;
       if (

@@ -6,7 +6,7 @@ export * from "./gen/quorate_pb.js";
 export type { Conversation as Info } from "./gen/quorate_pb.js";
 
 export { withAccessors } from "./accessors.js";
-export type { Action, ActionName } from "./actions.js";
+export { isNeedlessMark, type Action, type ActionName } from "./actions.js";
 export { startBot, type Bot, type BotOptions } from "./bot.js";
 export { Calls, ringsFor } from "./calls.js";
 export { ChatList, compareChats } from "./chat-list.js";

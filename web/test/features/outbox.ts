@@ -1,4 +1,4 @@
-import { Outbox, textOf, type Media } from "@quorate/client";
+import { Outbox, isNeedlessMark, textOf, type Media } from "@quorate/client";
 import { assert } from "chai";
 import { until } from "../lib/until.js";
 import { becomes, group, refusal, texts, type Scenarios } from "./world.js";
@@ -69,6 +69,27 @@ export const outbox: Scenarios = {
     await becomes(() => world.store().all("unsent"), []);
     await becomes(() => outboxes.flatMap(({ unsent }) => unsent), []);
     assert.equal(texts((await tea.history()).messages), "once");
+  },
+
+  async "only a mark that lacks the membership is needless"(world) {
+    const [ann, bob] = await world.users("ann", "bob");
+    const [tea] = await group([ann]);
+    const { id } = await tea.send("Hello");
+    const outbox = world.keep(new Outbox(bob, world.store()));
+    const conversation = tea.id;
+    const needless = (call: Promise<unknown>) =>
+      call.then(() => "accepted", isNeedlessMark);
+    assert.deepEqual(
+      await Promise.all(
+        [
+          outbox.call("moveCursor", { conversation, readSeq: 1n }),
+          outbox.call("sendReceipts", { conversation, ids: [id] }),
+          outbox.call("react", { conversation, id, emoji: "👍" }),
+          outbox.call("moveCursor", { conversation: "missing", readSeq: 1n }),
+        ].map(needless),
+      ),
+      [true, true, false, false],
+    );
   },
 
   async "a refused file stays in the outbox until it is retried"(world) {

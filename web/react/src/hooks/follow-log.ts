@@ -8,18 +8,6 @@ export function isNoAccess(error: unknown): boolean {
 }
 
 /**
- * Reports whether a read mark or a receipt was refused for lack of access. Visitors and former members have no cursor,
- * and a policy can turn receipts off. The outbox may send such a mark long after the user has left.
- */
-export function isNeedlessMark(error: unknown): boolean {
-  const { op = "" } = (error ?? {}) as { op?: string };
-  return (
-    ["cursor.move", "mark_thread_read", "send_receipts"].includes(op) &&
-    isNoAccess(error)
-  );
-}
-
-/**
  * Follows a conversation's log, or the user's own for "", until the signal aborts or access ends.
  * `onStart` is called whenever entries may have been missed: what it reads is not older than the entries that follow.
  */

@@ -5,6 +5,7 @@ import {
   Outbox,
   People,
   QuorateError,
+  isNeedlessMark,
   type Client,
   type Store,
   type Timeline,
@@ -14,7 +15,6 @@ import { Cell } from "./cell.js";
 import { Edits } from "./compose/edits.js";
 import { repairQuotes } from "./compose/quotes.js";
 import { Drafts, isLostDraft } from "./drafts.js";
-import { isNeedlessMark } from "./follow-log.js";
 import { LinkCache } from "./link-cache.js";
 import { LocalRecords } from "./local-records.js";
 import { PendingFiles } from "./media/pending-files.js";
