@@ -3,6 +3,8 @@ package bench
 import (
 	"math/rand/v2"
 	"sync/atomic"
+
+	"github.com/quorate/quorate/client"
 )
 
 // bodies is a pool of message bodies. They are random bytes, because nodes compress their data and uniform bodies would
@@ -34,3 +36,6 @@ func (b *bodies) take() []byte {
 	i := int(b.next.Add(1)*bodyStride%b.count) * b.size
 	return b.pool[i : i+b.size : i+b.size]
 }
+
+// draft returns a message with the next body, for [fill].
+func (b *bodies) draft(int) client.Draft { return client.Draft{Body: b.take()} }

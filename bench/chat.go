@@ -4,8 +4,11 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync/atomic"
 	"time"
+
+	"github.com/quorate/quorate/wire"
 )
 
 // Chat is a load shaped like a chat app. Many users each write rarely, to conversations
@@ -32,6 +35,7 @@ type Chat struct {
 	Seed     uint64        // determines the schedule of all requests
 	Interval time.Duration // the report has a row for each interval; 0 means no rows
 	Search   *Search
+	Texts    []string // if set, the conversations begin with these messages, in turn, instead of random bytes
 	Metrics  []string // the metrics address of each node, as HOST:PORT, for counting peer messages
 }
 
@@ -65,6 +69,9 @@ func (b Chat) Validate() error {
 		c.that(b.Interval == 0, "intervals need a rate: a search reports its steps")
 	}
 	b.ChatData.check(&c)
+	c.that(b.Texts == nil || b.Set == "", "texts and the name of a set, expected only one: a set is found by its sizes alone")
+	c.that(!slices.ContainsFunc(b.Texts, func(text string) bool { return text == "" || len(text) > wire.MaxBodyBytes }),
+		"a text that is empty or too long, expected 1 to %d bytes", wire.MaxBodyBytes)
 	c.that(len(b.Set) <= 16, "a name of %d bytes for the set, expected at most 16", len(b.Set))
 	c.that(b.Zipf >= 0 && b.Zipf <= 4, "a Zipf exponent of %v, expected 0 to 4", b.Zipf)
 	c.that(b.Reads >= 0 && b.Reads <= 1, "%v history reads for each message, expected 0 to 1", b.Reads)
@@ -126,7 +133,7 @@ type chatRun struct {
 
 // setup finds or creates the data, and signs the users in.
 func (r *chatRun) setup(ctx context.Context) (found bool, err error) {
-	if found, err = r.set.ensure(ctx, r.target); err != nil {
+	if found, err = r.set.ensure(ctx, r.target, r.Texts); err != nil {
 		return false, err
 	}
 	r.waitQuiet(ctx)
@@ -171,21 +178,22 @@ func (r *chatRun) measure(ctx context.Context, load Load) ChatFigures {
 	return f
 }
 
-// search fills the report with the figures of the best step, or of the last if none was sustained.
+// search fills the report with the figures of the highest sustained rate, or of the last step if there is none.
 func (r *chatRun) search(ctx context.Context, rep *ChatReport) (err error) {
-	overloaded := false
-	rep.Steps, err = r.Search.find(ctx, r.target, func(ctx context.Context, load Load) Step {
+	overloaded, sustained := false, map[float64]ChatFigures{}
+	rep.Saturation, rep.Steps, err = r.Search.find(ctx, r.target, func(ctx context.Context, load Load) Step {
 		if overloaded {
 			r.waitQuiet(ctx)
 		}
 		f := r.measure(ctx, load)
 		why := f.judge(r.Search)
-		if overloaded = why != ""; !overloaded {
-			rep.Saturation, rep.ChatFigures = load.Rate, f
-		} else if rep.Saturation == 0 {
-			rep.ChatFigures = f
+		if rep.ChatFigures, overloaded = f, why != ""; !overloaded {
+			sustained[load.Rate] = f
 		}
 		return Step{Offered: load.Rate, Completed: f.Completed, Latency: f.Latency, Delivery: &f.Delivery, Why: why}
 	})
+	if rep.Saturation > 0 {
+		rep.ChatFigures = sustained[rep.Saturation]
+	}
 	return err
 }

@@ -95,7 +95,7 @@ const setChunk = 10_000
 
 // ensure creates the missing part of the set, and reports whether the set was already complete. A checkpoint
 // conversation gets one message for each finished chunk, so an interrupted run can resume.
-func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
+func (s chatSet) ensure(ctx context.Context, t Target, texts []string) (found bool, _ error) {
 	owner, err := t.dial(ctx, 0, wire.UserID(s.name+"-setup"))
 	if err != nil {
 		return false, err
@@ -119,11 +119,14 @@ func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
 	if err != nil {
 		return false, err
 	}
-	pool := newBodies(s.BodyBytes)
+	draft := newBodies(s.BodyBytes).draft
+	if len(texts) > 0 {
+		draft = func(n int) client.Draft { return client.Text(texts[n%len(texts)]) }
+	}
 	for ; done < s.Conversations; done += setChunk {
 		began, n := time.Now(), min(setChunk, s.Conversations-done)
 		chunk, cancel := context.WithTimeout(ctx, setupTimeout)
-		err := each(chunk, n, 512, func(ctx context.Context, k int) error { return s.create(ctx, creators, done+k, pool) })
+		err := each(chunk, n, 512, func(ctx context.Context, k int) error { return s.create(ctx, creators, done+k, draft) })
 		if err == nil {
 			_, err = checkpoint.Send(chunk, client.Text("done"))
 		}
@@ -136,8 +139,9 @@ func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
 	return false, nil
 }
 
-// create creates conversation i and sends its initial messages, as its first member.
-func (s chatSet) create(ctx context.Context, creators []*client.Client, i int, pool *bodies) error {
+// create creates conversation i and sends its initial messages, as its first member. draft returns the set's nth
+// message.
+func (s chatSet) create(ctx context.Context, creators []*client.Client, i int, draft func(n int) client.Draft) error {
 	members := s.members(i)
 	c, id := creators[members[0]], s.id(i, members)
 	others := make([]wire.UserID, len(members)-1)
@@ -154,7 +158,7 @@ func (s chatSet) create(ctx context.Context, creators []*client.Client, i int, p
 		_, err = createGroup(ctx, c, client.NewConversation{ID: id, Members: others})
 	}
 	if err == nil || wire.CodeOf(err) == wire.CodeExists {
-		err = fill(ctx, c.Conversation(id), s.Messages, pool)
+		err = fill(ctx, c.Conversation(id), s.Messages, func(k int) client.Draft { return draft(i*s.Messages + k) })
 	}
 	if err != nil {
 		return fmt.Errorf("conversation %d: %w", i, err)

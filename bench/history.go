@@ -170,7 +170,7 @@ func (r *historyRun) prepare(ctx context.Context, i int) error {
 	default:
 		r.found.Add(1)
 	}
-	if err := fill(ctx, r.convs[i], r.Messages-int(info.LastSeq), r.bodies); err != nil {
+	if err := fill(ctx, r.convs[i], r.Messages-int(info.LastSeq), r.bodies.draft); err != nil {
 		return fmt.Errorf("fill a conversation: %w", err)
 	}
 	for _, seq := range []int{1, r.Messages} {
@@ -195,13 +195,13 @@ func conversationOf(name string, i int) wire.ConversationID {
 }
 
 // fill sends n messages concurrently.
-func fill(ctx context.Context, conv *client.Conversation, n int, pool *bodies) error {
+func fill(ctx context.Context, conv *client.Conversation, n int, draft func(k int) client.Draft) error {
 	if n <= 0 {
 		return nil
 	}
 	errs := make(chan error, n)
-	for range n {
-		conv.SendAsync(ctx, client.Draft{Body: pool.take()}, func(_ client.Sent, err error) { errs <- err })
+	for k := range n {
+		conv.SendAsync(ctx, draft(k), func(_ client.Sent, err error) { errs <- err })
 	}
 	for range n {
 		if err := <-errs; err != nil {

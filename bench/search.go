@@ -9,9 +9,12 @@ import (
 	"time"
 )
 
-// Search finds the highest sustained rate. It raises the rate by 50 % until a step fails. It then bisects until the
+// Search finds the highest sustained rate. It raises the rate by 50 % until one is too high. It then bisects until the
 // sustained and the failed rate are within 5 % of each other. A step fails if its p99 exceeds the limit, if less than
 // 98 % of the offered requests complete in time, or if any request fails.
+//
+// One stall can fail a step at any rate. So a rate is too high only if two of three steps fail, and the result must
+// pass in two of three. Other rates that pass at once are not repeated.
 type Search struct {
 	From     float64       // the first rate, in requests a second
 	P99      time.Duration // the latency limit
@@ -25,7 +28,8 @@ const (
 	searchMinCompleted = 0.98
 	searchGrowth       = 1.5
 	searchPrecision    = 1.05
-	searchMaxSteps     = 30
+	searchMajority     = 2 // of three steps
+	searchMaxSteps     = 60
 )
 
 func (s *Search) check(c *checks) {
@@ -55,46 +59,78 @@ func (s *Step) shown() Percentiles {
 	return s.Latency
 }
 
-// run searches, and returns the figures of the best step.
+// run searches, and returns the figures of the highest sustained rate.
 func (s *Search) run(ctx context.Context, t Target, measure func(context.Context, Load) Figures) (best Figures, steps []Step, err error) {
-	steps, err = s.find(ctx, t, func(ctx context.Context, l Load) Step {
+	sustained := map[float64]Figures{}
+	highest, steps, err := s.find(ctx, t, func(ctx context.Context, l Load) Step {
 		f := measure(ctx, l)
 		why := s.judge(&f)
 		if why == "" && ctx.Err() == nil {
-			best = f
+			sustained[l.Rate] = f
 		}
 		return Step{Offered: l.Rate, Completed: f.Completed, Latency: f.Latency, Why: why}
 	})
-	return best, steps, err
+	return sustained[highest], steps, err
 }
 
-// find runs the steps of a search. The last sustained step has the highest sustained rate.
-func (s *Search) find(ctx context.Context, t Target, take func(context.Context, Load) Step) (steps []Step, _ error) {
-	good, bad := 0.0, math.Inf(1)
-	for rate := s.From; len(steps) < searchMaxSteps && rate >= 1; {
+// find runs the steps of a search, and returns the highest sustained rate, or 0.
+func (s *Search) find(ctx context.Context, t Target, take func(context.Context, Load) Step) (highest float64, steps []Step, _ error) {
+	tried := searchTally{}
+	for rate := s.From; len(steps) < searchMaxSteps && rate >= 1; rate = tried.next(rate) {
 		step := take(ctx, s.load(rate))
 		if ctx.Err() != nil {
-			return steps, ctx.Err()
+			break
 		}
 		steps = append(steps, step)
+		tried.add(rate, step.Why == "")
 		t.progressf("%6.0f/s offered, %6.0f/s completed, p99 %.1f ms  %s", rate, step.Completed, step.shown().P99, step.Why)
-		if step.Why == "" {
-			good = rate
-		} else {
-			bad = rate
-		}
-		switch {
-		case math.IsInf(bad, 1):
-			rate *= searchGrowth
-		case good == 0:
-			rate /= searchGrowth * searchGrowth
-		case bad/good <= searchPrecision:
-			return steps, nil
-		default:
-			rate = (good + bad) / 2
+	}
+	highest, _ = tried.bounds()
+	return highest, steps, ctx.Err()
+}
+
+// searchTally counts the steps that passed and failed at each rate.
+type searchTally map[float64]struct{ passed, failed int }
+
+func (t searchTally) add(rate float64, passed bool) {
+	n := t[rate]
+	if passed {
+		n.passed++
+	} else {
+		n.failed++
+	}
+	t[rate] = n
+}
+
+// bounds returns the highest rate at which most steps passed, or 0, and the lowest that is too high, or infinity.
+func (t searchTally) bounds() (good, bad float64) {
+	bad = math.Inf(1)
+	for rate, n := range t {
+		if n.passed > n.failed {
+			good = max(good, rate)
+		} else if n.failed >= searchMajority {
+			bad = min(bad, rate)
 		}
 	}
-	return steps, nil
+	return good, bad
+}
+
+// next returns the rate of the step after one at the given rate, or 0 if the search is finished.
+func (t searchTally) next(last float64) float64 {
+	switch good, bad := t.bounds(); {
+	case last != good && last != bad: // one failure decides nothing
+		return last
+	case math.IsInf(bad, 1):
+		return good * searchGrowth
+	case good == 0:
+		return bad / (searchGrowth * searchGrowth)
+	case bad/good > searchPrecision:
+		return (good + bad) / 2
+	case t[good].passed < searchMajority:
+		return good
+	default:
+		return 0
+	}
 }
 
 // judge returns why a step failed, or "" if its rate was sustained.

@@ -43,3 +43,25 @@ func TestSearch(t *testing.T) {
 		t.Errorf("of a cluster that sustains nothing: %d steps, %v, %v", len(steps), err, r.Failure())
 	}
 }
+
+// TestSearchSurvivesOneOddStep: whichever step stalls, or passes by luck, the result is the same.
+func TestSearchSurvivesOneOddStep(t *testing.T) {
+	const capacity = 7300.0
+	for _, from := range []float64{1000, 20_000} {
+		for odd, taken := 0, 1; odd < taken; odd++ {
+			s := Search{From: from, P99: 100 * time.Millisecond}
+			taken = 0
+			best, steps, err := s.run(t.Context(), Target{}, func(_ context.Context, l Load) Figures {
+				f := Figures{Offered: l.Rate, Completed: l.Rate}
+				if (l.Rate > capacity) != (taken == odd) {
+					f.Latency.P99 = 101
+				}
+				taken++
+				return f
+			})
+			if err != nil || best.Offered > capacity || best.Offered < capacity/searchPrecision || best.Latency.P99 > 100 || len(steps) >= searchMaxSteps {
+				t.Errorf("from %v, with an odd step %d: %+v after %d steps, %v", from, odd, best, len(steps), err)
+			}
+		}
+	}
+}

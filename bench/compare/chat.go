@@ -9,15 +9,17 @@ import (
 
 // The steps of the chat benchmark.
 const (
+	chatFixed  = "chat-200"
 	chatSearch = "chat-search"
 	chatLong   = "chat-hour"
 )
 
-// chatGroup finds the highest rate of the chat benchmark, and then offers longRate for an hour. If longRate is 0, it
-// offers half of the highest rate.
+// chatGroup measures the chat benchmark's cost at a fixed rate, finds its highest rate, and then offers longRate for an
+// hour. If longRate is 0, it offers half of the highest rate.
 func chatGroup(longRate float64) group {
 	return group{section: "chat", shards: shards, chat: true, steps: []step{
-		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", chatSet, "--search-from", "250"}},
+		{name: chatFixed, title: "200 a second", args: []string{"chat", "--set", chatSet, "--seed", "4", "--rate", "200", "--warmup", "30s", "--duration", "2m"}},
+		{name: chatSearch, title: "highest rate", args: []string{"chat", "--set", chatSet, "--search-from", "300", "--search-p99", "1s", "--duration", "1m"}},
 		{
 			name: chatLong, title: "fixed rate, 1 h", args: []string{"chat", "--set", chatSet, "--seed", "2", "--duration", "1h", "--interval", "1m"},
 			rate: func(b *recordStore) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation/2) },
@@ -27,6 +29,7 @@ func chatGroup(longRate float64) group {
 
 // chat holds the report fields that are specific to "quorate bench chat".
 type chat struct {
+	ServerCores    float64        `json:"server_cores"`
 	Saturation     float64        `json:"saturation_per_s"`
 	List           latency        `json:"chat_list_ms"`
 	ListMissing    uint64         `json:"chat_list_missing"`
@@ -46,7 +49,7 @@ type chatInterval struct {
 }
 
 func chatHeads() []string {
-	return []string{"", "messages/s", "delivery p50 ms", "p99 ms", "chat list p99 ms", "server CPU µs", "memory MB", "disk kB", "failed", "missing"}
+	return []string{"", "messages/s", "delivery p50 ms", "p99 ms", "chat list p99 ms", "server cores", "CPU µs", "memory MB", "disk kB", "failed", "missing"}
 }
 
 // losses counts a chat run's failed or unsent requests, and its missing deliveries.
@@ -58,9 +61,26 @@ func chatRows(title string, r *report) [][]string {
 	failed, missing := r.losses()
 	return [][]string{{
 		title, number(r.Completed, 0), number(r.Delivery.P50, 1), number(r.Delivery.P99, 1), number(r.List.P99, 0),
-		number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskPerMessage/1e3, 1),
+		number(r.ServerCores, 2), number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskPerMessage/1e3, 1),
 		fmt.Sprint(failed), fmt.Sprint(missing),
 	}}
+}
+
+// chatHeadline gives the CPU use at the fixed rate, the highest rate, and the marginal cost between the two. It is empty
+// unless both were measured.
+func (b *recordStore) chatHeadline() string {
+	fixed, highest := b.report(chatFixed), b.report(chatSearch)
+	if fixed.ServerCores == 0 || highest.Saturation == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("**At %s messages a second, the three nodes use %.2f cores in all. The highest rate is %s a second.**",
+		number(fixed.Completed, 0), fixed.ServerCores, number(highest.Completed, 0))
+	const leastSpread = 1.5 // between closer rates, the difference in CPU use is mostly noise
+	if highest.Completed >= leastSpread*fixed.Completed && highest.ServerCores > fixed.ServerCores {
+		text += fmt.Sprintf(" In between, each further message costs %.1f ms of CPU time.",
+			1e3*(highest.ServerCores-fixed.ServerCores)/(highest.Completed-fixed.Completed))
+	}
+	return text
 }
 
 // longRun describes the worst minutes of the long run, which its totals hide.

@@ -24,6 +24,7 @@ type document struct {
 	NATS       string
 	Ejabberd   *chatResult
 	ChatShards int
+	Headline   string
 	LongRun    string
 	Sections   map[string]string // the Markdown table of each section
 }
@@ -60,7 +61,7 @@ func (b *recordStore) document(groups []group, ofCommit string) (string, error) 
 		return "", fmt.Errorf("read the document's template: %w", err)
 	}
 	d := document{
-		Machine: b.machine(groups), Others: b.others(), Commit: ofCommit, LongRun: b.longRun(), Sections: map[string]string{},
+		Machine: b.machine(groups), Others: b.others(), Commit: ofCommit, Headline: b.chatHeadline(), LongRun: b.longRun(), Sections: map[string]string{},
 		NATS: natsTable(decode[result](b, natsFew), decode[result](b, natsMany)), Ejabberd: decode[chatResult](b, ejabberdStep),
 	}
 	if r := cmp.Or(b.records[chatSearch], b.records[chatLong]); r != nil {

@@ -32,7 +32,8 @@ func exampleBook(t *testing.T) *recordStore {
 		"overload-tenfold-1": `{` + setting + `,"offered_per_s":20000,"completed_per_s":1900,"latency_ms":{"p50":3000,"p99":9000},"accepted_ms":{"p99":200},"over_limit":90000}`,
 		"fanout-2":           `{"commit":"abcdef","sessions":500,"members":2,"groups":250,"deliveries_per_s":20000,"delivery_ms":{"p50":1,"p99":2}}`,
 		"fanout-10000":       `{"commit":"abcdef","sessions":500,"members":1000,"groups":1,"deliveries_per_s":200000,"delivery_ms":{"p50":10,"p99":99.5}}`,
-		chatSearch:           `{"saturation_per_s":300,"completed_per_s":299,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
+		chatFixed:            `{"completed_per_s":200,"server_cores":0.6}`,
+		chatSearch:           `{"saturation_per_s":600,"completed_per_s":600,"server_cores":1.4,"delivery_ms":{"p50":9,"p99":80},"chat_list_ms":{"p99":700},"disk_bytes_per_message":30000}`,
 		chatLong: `{"completed_per_s":290,"intervals":[{"end_s":60,"completed_per_s":100},{"end_s":120,"completed_per_s":300,"server_cpu_us_per_message":4000},
 			{"end_s":180,"completed_per_s":270,"server_cpu_us_per_message":5000,"delivery_ms":{"p99":190},"chat_list_ms":{"max":2500},"state_disk_bytes":3e9,"compaction_debt_bytes":3e8}]}`,
 		"transport-ws-1": `{"completed_per_s":3000}`, "transport-ws-2": `{"completed_per_s":1000}`, "transport-ws-3": `{"completed_per_s":2000}`,
@@ -143,13 +144,13 @@ func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 		}
 	}
 	want := map[string]float64{
-		"ingest-50-percent": 1000, chatLong: 150,
+		"ingest-50-percent": 1000, chatLong: 300,
 		"overload-tenfold-1": 20_000, "overload-tenfold-2": 21_000, "overload-tenfold-3": 15_000,
 	}
 	if !cmp.Equal(got, want) {
 		t.Error(cmp.Diff(want, got))
 	}
-	if got := chatGroup(800).steps[1].rate(b); got != 800 {
+	if got := chatGroup(800).steps[2].rate(b); got != 800 {
 		t.Errorf("the long run has a rate of %v, want the one given", got)
 	}
 }

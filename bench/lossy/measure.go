@@ -84,6 +84,7 @@ func (o *options) measure(ctx context.Context, server *serverHost, move func(n i
 		for _, f := range r.Transports {
 			s := &session{figures: f, options: client.Options{
 				App: server.ready.App.ID, Key: server.ready.App.Key, TLS: transport.ClientTLS(server.ca), User: wire.UserID(fmt.Sprint(f.Transport, i)),
+				Silence: 10 * time.Second, // as in the clients for phones and browsers
 			}}
 			for n, nodes := 0, server.ready.Nodes; n < len(nodes); n++ {
 				s.options.Servers = append(s.options.Servers, f.Transport+"://"+nodes[(i+n)%len(nodes)].Address)

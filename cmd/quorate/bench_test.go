@@ -38,6 +38,8 @@ func TestBenchMisuse(t *testing.T) {
 		{"at most the duration", []string{"chat", "--rate", "10", "--duration", "2s", "--interval", "1m"}},
 		{"enough for 40 conversations", []string{"chat", "--users", "10"}},
 		{"need a rate", []string{"chat", "--interval", "1s"}},
+		{"at least one line of text", []string{"chat", "--texts", os.DevNull}},
+		{"texts and the name of a set", []string{"chat", "--texts", "bench_test.go", "--set", "a"}},
 		{"bodies of 0 bytes", []string{"ingest", "--body", "0"}},
 		{"a rate of -1", []string{"ingest", "--rate=-1"}},
 		{"omit --rate", []string{"ingest", "--search", "--rate", "5"}},

@@ -2,6 +2,10 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/bench"
@@ -15,6 +19,7 @@ type benchChatCmd struct {
 	Conversations int           `help:"Number of conversations. Each has at least one connected member." default:"1000000"`
 	Online        float64       `help:"Fraction of the other members of direct chats and small groups who are connected." default:"0.5"`
 	Messages      int           `help:"Messages written to each conversation when it is created." default:"1"`
+	Texts         string        `help:"A text file. Its lines, without the empty ones, are the messages written at creation. Default: random bytes." placeholder:"FILE" type:"existingfile"`
 	Body          int           `help:"Message size in bytes." default:"256"`
 	Zipf          float64       `help:"Exponent of the Zipf law that chooses conversations. 0: uniform." default:"1"`
 	Reads         float64       `help:"History reads per message." default:"0.05"`
@@ -49,8 +54,39 @@ func (c *benchChatCmd) Run(ctx context.Context, e *env) error {
 		},
 		Set: c.Set, Zipf: c.Zipf, Reads: c.Reads, Logins: c.Logins, Seed: c.Seed, Interval: c.Interval, Metrics: c.Metrics,
 	}
+	if c.Texts != "" {
+		var err error
+		if b.Texts, err = readBenchTexts(c.Texts); err != nil {
+			return err
+		}
+	}
 	if c.Rate == 0 {
 		b.Search = &bench.Search{From: c.SearchFrom, P99: c.SearchP99, Limit: c.Limit, Warmup: c.Warmup, Duration: c.Duration}
 	}
 	return c.measure(ctx, e, b)
+}
+
+// maxBenchTextsBytes bounds the file of --texts, which is read into memory.
+const maxBenchTextsBytes = 256 << 20
+
+// readBenchTexts returns the lines of a file that are not blank.
+func readBenchTexts(path string) (texts []string, _ error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, fmt.Errorf("read the texts: %w", err)
+	}
+	defer func() { _ = f.Close() }()
+	content, err := io.ReadAll(io.LimitReader(f, maxBenchTextsBytes+1))
+	if err != nil {
+		return nil, fmt.Errorf("read the texts: %w", err)
+	}
+	for line := range strings.Lines(string(content)) {
+		if line = strings.TrimSpace(line); line != "" {
+			texts = append(texts, line)
+		}
+	}
+	if len(texts) == 0 || len(content) > maxBenchTextsBytes {
+		return nil, misused("--texts: expected a file with at least one line of text, and at most %d MiB", maxBenchTextsBytes>>20)
+	}
+	return texts, nil
 }
