@@ -88,6 +88,8 @@ type Env struct {
 type Listeners struct {
 	// Waiting is called every few seconds for as long as the starting node has to wait for its peers. It may be nil.
 	Waiting func(reason string)
+	// StoreBuffers is called every second with the bytes in the stores' block cache and memtables. It may be nil.
+	StoreBuffers func(bytes uint64)
 	// LeaderChanged is called when a replica on this node sees a leadership change, as [shard.Options] describes. It
 	// may be nil.
 	LeaderChanged func(cluster.Life, shard.Leadership)

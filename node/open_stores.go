@@ -3,7 +3,9 @@ package node
 import (
 	"context"
 	"fmt"
+	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard/kernel"
@@ -39,6 +41,14 @@ func (n *Node) openStores(context.Context) error {
 	n.stores = stores
 
 	n.parts.push("stores", stores.Close)
+	if report := n.env.StoreBuffers; report != nil {
+		n.parts.run("size of the stores' buffers", func(ctx context.Context) error {
+			for clock.Sleep(ctx, time.Second) == nil {
+				report(stores.BufferBytes())
+			}
+			return nil
+		})
+	}
 	return nil
 }
 

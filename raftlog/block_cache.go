@@ -9,7 +9,7 @@ import (
 // The usable cache grows by 1/cacheGrowthDivisor of the amount by which the state store's size exceeds smallStateBytes.
 const (
 	smallStateBytes    = 512 << 20
-	cacheGrowthDivisor = 4
+	cacheGrowthDivisor = 8
 )
 
 // blockCache is Pebble's block cache with an adjustable size. It is created at its maximum size. As long as the state
@@ -46,4 +46,10 @@ func (s *Stores) FitCache() {
 	if s.cache.growth > 0 {
 		s.cache.resize(s.state.Metrics().Total().TablesSize)
 	}
+}
+
+// BufferBytes returns the memory of the block cache and of all memtables. It must not be called after Close.
+func (s *Stores) BufferBytes() uint64 {
+	log, state := s.log.Metrics().MemTable, s.state.Metrics().MemTable
+	return uint64(s.cache.Size()) + log.Size + log.ZombieSize + state.Size + state.ZombieSize
 }

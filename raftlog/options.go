@@ -67,7 +67,7 @@ type Options struct {
 	CacheBytes int64
 
 	// CacheGrowthBytes is how much the cache is allowed to grow beyond CacheBytes. Each call of [Stores.FitCache]
-	// measures the state store. Within this limit, it sets the growth to a quarter of the amount by which the store's
+	// measures the state store. Within this limit, it sets the growth to an eighth of the amount by which the store's
 	// size exceeds 512 MiB. Default 0.
 	CacheGrowthBytes int64
 

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -130,7 +131,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	defer adjustHeadroom(ctx, math.MaxUint64)() // collect garbage less often: the heap is small, and this command often shares the CPU with a node
+	defer adjustHeadroom(ctx, math.MaxUint64, new(atomic.Uint64))() // collect garbage less often: the heap is small, and this command often shares the CPU with a node
 	return c.create(ctx, e, from)
 }
 

@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"strconv"
+	"sync/atomic"
 	"syscall"
 
 	"github.com/quorate/quorate/node"
@@ -92,7 +93,11 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	defer stopTracing()
 	setThreads(cfg, env.Processors)
 	defer limitHeap(env.Memory, storesOnHeap)()
-	defer adjustHeadroom(ctx, env.Memory)()
+	var buffers atomic.Uint64
+	if storesOnHeap {
+		env.StoreBuffers = buffers.Store
+	}
+	defer adjustHeadroom(ctx, env.Memory, &buffers)()
 	go onHangup(ctx, hangup, env.Certificates.Reload)
 	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
 	ready := func(*node.Node) {
