@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
+	"math"
 	"sync/atomic"
 	"time"
 
@@ -20,15 +21,21 @@ const (
 	// shrinks. That value is also the fixed limit for sign-ins. With fewer concurrent requests, batches would be
 	// smaller and throughput would drop.
 	permitsPerProcessor = 16
-	// The node is flooded if two conditions hold. Messages have been queued for floodWindows windows. And requests of
-	// apps or users with lower usage have had to overtake those messages. To protect the latency of such low-usage
-	// users, a flooded node uses the stricter values below. That costs up to a quarter of the node's throughput.
+	// The node is flooded if two conditions hold. Messages have been queued for floodWindows windows. And a request has
+	// had to overtake those of another app, or those of a user whose usage is at least floodUsage, which takes several
+	// messages a second. To protect the latency of such requests, a flooded node uses the stricter values below.
+	//
+	// That costs up to a quarter of the node's throughput, and so turns a small overload into a large one. Hence it is
+	// not enough that one person overtakes another, which happens all the time.
 	floodWindows             = 15
+	floodUsage               = 50
 	floodTargetDelay         = 2500 * time.Microsecond
 	floodPermitsPerProcessor = 6
 
 	// window is the length of a measurement window. The permit limit is adjusted once in each window.
 	window = 100 * time.Millisecond
+	// capacityWindows is roughly how many windows the estimate of the node's capacity covers.
+	capacityWindows = 30
 	// limitLinger is how long the permit limit stays in force after it was last needed. The limit is not lifted at
 	// once, because it keeps the measured delay low even while the overload continues.
 	limitLinger = 3 * time.Second
@@ -78,6 +85,7 @@ type Controller struct {
 	backlogWindows int       // +1 for each window in which messages waited, -1 for each other window
 	limitUntil     time.Time // when the permit limit is lifted, unless it is needed again
 	usageUntil     time.Time // when to stop tracking each user's usage
+	capacity       [classes]meanCapacity
 }
 
 // outcomes counts a queue's refusals, and records the wait times of admitted requests.
@@ -179,7 +187,24 @@ func (c *Controller) serviceTime(class Class) time.Duration {
 	q := c.queue
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	return q.held.meanHold[class] / time.Duration(min(q.limit, q.classLimit[class])) * time.Duration(max(1, len(q.byKey)))
+	rate := max(c.capacity[class].mean, q.capacityLocked(class)) // an early retry costs a refusal, and a late one idle time
+	return time.Duration(float64(time.Second) / rate * float64(max(1, len(q.byKey))))
+}
+
+// meanCapacity averages how many permits a second the limit allows for a class, over the last capacityWindows windows.
+// Most refusals happen in the slowest windows, so retry times that are based on the current window are far too late.
+type meanCapacity struct {
+	mean    float64 // 0 while the class has no limit
+	windows int
+}
+
+func (m *meanCapacity) add(rate float64) {
+	if math.IsInf(rate, 1) {
+		*m = meanCapacity{}
+		return
+	}
+	m.windows = min(m.windows+1, capacityWindows)
+	m.mean += (rate - m.mean) / float64(m.windows)
 }
 
 // adjust sets the permit limit once in each window. Incoming requests call it, so an idle node needs no timer.
@@ -206,6 +231,9 @@ func (c *Controller) adjust(now time.Time) {
 		q.limit = max(minLimit, q.limit+q.limit/10)
 		c.limitUntil = now.Add(limitLinger)
 	}
+	for class := range classes {
+		c.capacity[class].add(q.capacityLocked(class))
+	}
 	c.wasSlow, q.held.peak = slow, q.held.count
 	if q.limit != unlimited {
 		c.keepUsageLocked(now)
@@ -223,7 +251,7 @@ func (c *Controller) detectFloodLocked(now time.Time) bool {
 	} else {
 		c.backlogWindows = max(c.backlogWindows-1, 0)
 	}
-	return c.backlogWindows >= floodWindows && now.Sub(c.queue.lastExcess) < limitLinger
+	return c.backlogWindows >= floodWindows && now.Sub(c.queue.overtookFlood) < limitLinger
 }
 
 // keepUsageLocked starts tracking each user's usage, or extends the tracking period.

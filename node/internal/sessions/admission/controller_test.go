@@ -100,6 +100,48 @@ func TestNothingIsShedBelowCapacity(t *testing.T) {
 	})
 }
 
+// People offer a sixth more than the node can do, and retry until they are served.
+func TestSmallOverloadCostsLittle(t *testing.T) {
+	for name, slow := range map[string]time.Duration{"steady": 0, "with slow phases": time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			const length, period = 22 * time.Second, 4400 * time.Millisecond
+			n, began, random := newModelNode(t), time.Now(), rand.New(rand.NewPCG(1, 2))
+			var stolen time.Duration // by other work, such as a compaction
+			n.clients.Go(func() {
+				for range length / period {
+					time.Sleep(period - slow)
+					for end := time.Now().Add(slow); time.Now().Before(end); stolen += 40 * time.Millisecond {
+						n.compute(40 * time.Millisecond)
+					}
+				}
+			})
+			const gap = time.Second / capacity * 6 / 7
+			lowestLimit := unlimited
+			for ; time.Since(began) < length; time.Sleep(gap) {
+				r := Request{App: "busy", User: wire.UserID(fmt.Sprint("user", random.IntN(2000)))}
+				n.clients.Go(func() {
+					for wait := n.try(r); wait > 0; wait = n.try(r) {
+						time.Sleep(wait)
+					}
+				})
+				n.queue.mu.Lock()
+				lowestLimit = min(lowestLimit, n.queue.limit)
+				n.queue.mu.Unlock()
+			}
+			n.clients.Wait()
+			if late, backlog := time.Since(began)-length, length/6+stolen; late > backlog*11/10 {
+				t.Errorf("%s: the last request was done %v after the load, whose excess takes %v", name, late, backlog)
+			}
+			if done, refused := n.done.Load(), n.refusals.Load(); refused == 0 || refused > done*5/4 {
+				t.Errorf("%s: %d refusals for %d requests", name, refused, done)
+			}
+			if want := permitsPerProcessor * n.processors; lowestLimit != want {
+				t.Errorf("%s: the limit fell to %d, want %d, because nobody floods", name, lowestLimit, want)
+			}
+		})
+	}
+}
+
 func TestFloodSparesLightAppsAndUsers(t *testing.T) {
 	for _, users := range []int{1, 60, 1000} {
 		synctest.Test(t, func(t *testing.T) {
@@ -195,6 +237,9 @@ func TestFloodLowersTheLimitForOthers(t *testing.T) {
 		wantLimit("beside a quiet app", 12)
 		time.Sleep(limitLinger)
 		wantLimit("after it has left", 32)
+		n.wantServed(Request{App: "busy", User: "ann"})
+		time.Sleep(time.Second)
+		wantLimit("beside a light user", 12)
 	})
 }
 

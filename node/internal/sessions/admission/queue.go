@@ -36,16 +36,16 @@ type Metrics struct {
 type queue struct {
 	maxWaiting int // the maximum number of waiters in one class, for all keys together
 
-	mu         sync.Mutex
-	limit      int
-	classLimit [classes]int
-	held       heldPermits
-	lastExcess time.Time // when a request last got a permit beyond the limit; see mayExceedLocked
-	usage      *usage    // nil while per-user usage is not tracked
-	waiting    [classes]int
-	byKey      map[string]*keyQueue
-	turns      list.List   // of *keyQueue
-	expiry     *time.Timer // fires when the oldest permit expires; started only while there are waiters
+	mu            sync.Mutex
+	limit         int
+	classLimit    [classes]int
+	held          heldPermits
+	overtookFlood time.Time // when a request last got a permit beyond the limit, ahead of a flood; see floodWindows
+	usage         *usage    // nil while per-user usage is not tracked
+	waiting       [classes]int
+	byKey         map[string]*keyQueue
+	turns         list.List   // of *keyQueue
+	expiry        *time.Timer // fires when the oldest permit expires; started only while there are waiters
 }
 
 // keyQueue holds the waiters of one key. It is never empty.
@@ -106,7 +106,9 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 		return q.grantLocked(r, now), nil
 	}
 	if q.mayExceedLocked(r) {
-		q.lastExcess = now
+		if q.overtakesFloodLocked(r) {
+			q.overtookFlood = now
+		}
 		return q.grantLocked(r, now), nil
 	}
 	rank, keyWaiters := q.rankLocked(r), q.byKey[string(r.App)]
@@ -177,6 +179,25 @@ func (q *queue) mayExceedLocked(r Request) bool {
 	default:
 		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < keyWaiters.waiters[r.lane()][0].rank
 	}
+}
+
+// overtakesFloodLocked reports whether a request passes the waiters of other apps only, or a flooding user's message.
+func (q *queue) overtakesFloodLocked(r Request) bool {
+	own := q.byKey[string(r.App)]
+	if own == nil {
+		return true
+	}
+	floods := func(lane []*waiter) bool { return len(lane) > 0 && lane[0].rank >= floodUsage }
+	return floods(own.waiters[Messages]) || floods(own.waiters[classes+Messages])
+}
+
+// capacityLocked returns how many permits a second the current limit allows for a class. It is +Inf without a limit.
+func (q *queue) capacityLocked(class Class) float64 {
+	limit := min(q.limit, q.classLimit[class])
+	if limit == unlimited {
+		return math.Inf(1)
+	}
+	return float64(limit) / q.held.meanHold[class].Seconds()
 }
 
 // waitersHoldMoreLocked reports whether every key with waiters holds more than the given number of permits. Holding

@@ -45,10 +45,15 @@ type appRefusals struct {
 // refuse records a request that was not admitted, and returns the error for that request. serviceTime is the estimated
 // interval between two admitted requests of this app and class.
 //
-// The error carries a random retry delay. The delays are chosen so that an app's retries are spread over the time that
-// the node needs to serve all the refused requests.
+// The error carries a retry delay. Each of an app's refused requests gets its own turn, one serviceTime after the last
+// one's, so the retries arrive as fast as the node can serve them. Adding jitter to a turn would leave the node idle
+// after the overload, while the last clients still wait. Only delays at the class's bounds are random, because many
+// requests share those.
 func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
-	spread, first := c.shed.record(r, serviceTime)
+	delay, first := c.shed.record(r, serviceTime)
+	if rule := classRules[r.Class]; delay == rule.minSpread || delay == rule.maxSpread {
+		delay = delay/2 + rand.N(delay)
+	}
 	if first {
 		c.logger.Warn("overloaded: shedding requests", "app", r.App)
 	}
@@ -56,12 +61,12 @@ func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
 	if r.Class == SignIn {
 		text = "too many clients are signing in at this node: try again"
 	}
-	return &wire.Error{Code: wire.CodeUnavailable, Text: text, RetryAfter: spread/2 + rand.N(spread)}
+	return &wire.Error{Code: wire.CodeUnavailable, Text: text, RetryAfter: delay}
 }
 
-// record counts a refusal. It returns the period over which to spread retries, and whether the refusal starts an
-// episode.
-func (l *shedLog) record(r Request, serviceTime time.Duration) (spread time.Duration, first bool) {
+// record counts a refusal. It returns the time until the request's turn, within the bounds of its class, and whether
+// the refusal starts an episode.
+func (l *shedLog) record(r Request, serviceTime time.Duration) (delay time.Duration, first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.byApp == nil {
@@ -76,9 +81,9 @@ func (l *shedLog) record(r Request, serviceTime time.Duration) (spread time.Dura
 		app.episode = 0
 	}
 	app.total, app.episode, app.last = app.total+1, app.episode+1, now
-	spread = min(max(app.backlog[r.Class].Sub(now), 0)+serviceTime, rule.maxSpread)
-	app.backlog[r.Class] = now.Add(spread)
-	return max(spread, rule.minSpread), app.episode == 1
+	delay = min(max(app.backlog[r.Class].Sub(now), 0)+serviceTime, rule.maxSpread)
+	app.backlog[r.Class] = now.Add(delay)
+	return max(delay, rule.minSpread), app.episode == 1
 }
 
 // Shedding returns the apps whose requests were shed in the last minute. The app with the most shed requests comes
