@@ -19,9 +19,10 @@ const (
 	// sparePause is the nominal length of one pause. The end time of a pause is rounded to a multiple of sparePause, so
 	// a pause can be up to 50% shorter or longer than that.
 	sparePause = 16 * time.Millisecond
-	// sparePauses is the maximum number of consecutive pauses. It also limits entries: pausing stops once sparePauses
-	// entries are waiting to be sent.
-	sparePauses = 6
+	// sparePauses is the maximum number of consecutive pauses. Pausing stops earlier once spareBatch entries are waiting
+	// to be sent, or if none is waiting after idlePauses.
+	sparePauses, idlePauses = 6, 3
+	spareBatch              = spareEntries / 4
 	// spareTime is the longest time that a follower stays spare. After that time, a different follower might be the
 	// slowest.
 	spareTime = time.Second
@@ -69,29 +70,28 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 	t.spare.CompareAndSwap(p, nil)
 }
 
-// pauseWhileSpare pauses, and reports whether entries beyond this append were committed without this follower.
+// pauseWhileSpare pauses, and reports whether the follower is still spare. It is if entries beyond this append were
+// committed without it, or if there are none.
 //
 // At a moderate rate, only one entry accumulates in one pause. So after a small append, pauseWhileSpare pauses several
-// times. It stops early if an entry stays uncommitted for a whole pause, or if two pauses pass without a new entry.
+// times. It stops early if an entry stays uncommitted for a whole pause, or if idlePauses pass without any entry.
 func (p *pipeline) pauseWhileSpare(args *raft.AppendEntriesRequest) bool {
 	opts, sent := &p.t.opts, lastIndexOf(args)
 	if opts.LastIndex == nil || appendSize(args) > opts.MaxAppendBytes/16 {
 		p.sleep()
 		return opts.Applied() > sent
 	}
-	earlier, before := uint64(0), sent // the log's last index at the start of each of the last two pauses
-	for range sparePauses {
-		p.sleep()
-		last := opts.LastIndex()
-		if opts.Applied() < before {
+	last := sent // the log's last index at the start of the pause
+	for pauses := range sparePauses {
+		if p.sleep(); opts.Applied() < last {
 			return false
 		}
-		if last == earlier || last >= sent+sparePauses || p.t.hurry.Load() > 0 {
+		last = opts.LastIndex()
+		if last == sent && pauses+1 == idlePauses || last >= sent+spareBatch || p.t.hurry.Load() > 0 {
 			break
 		}
-		earlier, before = before, last
 	}
-	return opts.Applied() > sent
+	return opts.Applied() > sent || last == sent
 }
 
 // sleep waits for one pause. The pauses of all shards end together, so that their appends share writes and syncs.

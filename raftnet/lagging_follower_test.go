@@ -1,9 +1,12 @@
 package raftnet
 
 import (
+	"math/rand/v2"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/hashicorp/raft"
 
 	"github.com/quorate/quorate/virtual"
 )
@@ -112,6 +115,56 @@ func TestSpareFollowerAtAModerateRate(t *testing.T) {
 			t.Errorf("with the spare follower alone an entry took %v", longest)
 		}
 	})
+}
+
+// Entries arrive at random, 40 a second, so many pauses pass without one.
+func TestSpareFollowerAtALowRate(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		const entries = 1000
+		g, random := newGroup(t, 1), rand.New(rand.NewPCG(1, 2))
+		g.options.Busy = func() bool { return true }
+		g.net.set(func() { g.net.mu.fifo = true })
+		g.startAll()
+		defer g.stopAll()
+		l := g.leader()
+		before := g.net.count(kindAppend)
+		for i := 1; i <= entries; i++ {
+			time.Sleep(time.Duration(random.ExpFloat64() * float64(25*time.Millisecond)))
+			began := time.Now()
+			if g.write(l, i, i); time.Since(began) > 5*time.Millisecond {
+				t.Fatalf("entry %d took %v", i, time.Since(began))
+			}
+		}
+		if appends := g.net.count(kindAppend) - before; appends > entries*135/100 {
+			t.Errorf("%d appends for %d entries", appends, entries)
+		}
+		g.agree(entries)
+	})
+}
+
+// Once both followers have given up on a dead leader, one is elected at once, even if the other's log is behind.
+func TestLaggingFollowerDoesNotDelayTheElection(t *testing.T) {
+	for seed := range uint64(16) {
+		virtual.Test(t, func(t *testing.T) {
+			g := newGroup(t, seed)
+			g.startAll()
+			defer g.stopAll()
+			l := g.leader()
+			g.write(l, 1, 10)
+			followers := g.others(l.id)
+			g.net.isolate(followers[0], l.id)
+			g.write(l, 11, 12)
+			g.stop(l.id)
+			behind, ahead := g.nodes[followers[0]].raft, g.nodes[followers[1]].raft
+			for ahead.State() != raft.Leader && (behind.State() == raft.Follower || ahead.State() == raft.Follower) {
+				time.Sleep(time.Millisecond)
+			}
+			time.Sleep(20 * time.Millisecond)
+			if state := ahead.State(); state != raft.Leader {
+				t.Errorf("seed %d: the follower with the longer log is a %v", seed, state)
+			}
+		})
+	}
 }
 
 func TestConfirmTerm(t *testing.T) {

@@ -33,7 +33,7 @@ type Options struct {
 	// Space keeps a follower from filling its disk. If nil, a follower writes everything that it receives.
 	Space Space
 
-	// Busy reports whether this node is sending appends at a high rate. During that time, one follower that the quorum
+	// Busy reports whether this node is sending appends at a steady rate. During that time, one follower that the quorum
 	// does not need gets its entries slightly later, in larger batches. Busy requires Applied. If nil, no follower is
 	// delayed.
 	Busy func() bool

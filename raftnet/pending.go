@@ -22,6 +22,9 @@ type request struct {
 
 	// retransmit sends the request again immediately. It is nil unless [Transport.Hurry] applies to the request.
 	retransmit func(id uint64)
+
+	// awaitsRival marks an entry that no response matches; see [Transport.awaitRejectedRival].
+	awaitsRival bool
 }
 
 // pending is the table of requests that await a response.
@@ -81,7 +84,7 @@ func (p *pending) takeForResponse(id uint64, from wire.NodeID, k kind) *request 
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r := p.mu.byID[id]
-	if r == nil || r.to != from || r.response != k && k != kindError {
+	if r == nil || r.to != from || r.awaitsRival || r.response != k && k != kindError {
 		return nil
 	}
 	delete(p.mu.byID, id)

@@ -41,6 +41,8 @@ type server struct {
 	queued     atomic.Int64  // bytes in queue
 	heartbeats heartbeatState
 	snapshots  incomingSnapshots
+
+	rejectedPreVote func(candidate wire.NodeID) // called after raft has rejected a pre-vote
 }
 
 func newServer(l *link) *server {
@@ -118,7 +120,8 @@ func (s *server) serveOne(q incoming) {
 	case *raft.RequestVoteRequest:
 		s.substituteVoterID(&m.RPCHeader)
 	case *raft.RequestPreVoteRequest:
-		s.substituteVoterID(&m.RPCHeader)
+		s.servePreVote(q, m)
+		return
 	}
 	m, appends := q.command.(*raft.AppendEntriesRequest)
 	acksEntries := appends && !isHeartbeat(m) // the response to a heartbeat acknowledges no entries
@@ -145,6 +148,18 @@ func (s *server) serveOne(q incoming) {
 		return
 	}
 	s.respond(q.from, q.id, a, q.urgency())
+}
+
+func (s *server) servePreVote(q incoming, m *raft.RequestPreVoteRequest) {
+	s.substituteVoterID(&m.RPCHeader)
+	a, ok := s.callRaft(raft.RPC{Command: m})
+	if !ok {
+		return
+	}
+	s.respond(q.from, q.id, a, Now)
+	if resp, ok := a.Response.(*raft.RequestPreVoteResponse); ok && !resp.Granted {
+		s.rejectedPreVote(q.from)
+	}
 }
 
 // urgency returns how soon the response must be sent.

@@ -47,6 +47,7 @@ func New(self wire.NodeID, shard wire.ShardID, network Network, opts Options) *T
 	l := newLink(self, shard, network, opts.withDefaults())
 	t := &Transport{link: l, server: newServer(l)}
 	t.pending.open()
+	t.server.rejectedPreVote = t.pending.rivalRejected
 	t.tasks.Go(t.server.run)
 	network.Receive(shard, t.deliver)
 	return t
@@ -211,23 +212,6 @@ func (t *Transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, args
 		},
 		send: func(id uint64) error {
 			return t.send(wire.NodeID(target), appendVote(appendHead(nil, kindVote, id), args), Now)
-		},
-	})
-}
-
-// RequestPreVote requests a pre-vote and waits for the response.
-func (t *Transport) RequestPreVote(_ raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest,
-	resp *raft.RequestPreVoteResponse,
-) error {
-	return t.call(&call{
-		to: wire.NodeID(target), response: kindPreVoteResponse, interval: t.opts.Round / 3, timeout: t.opts.Round,
-		decode: func(body []byte) (err error) {
-			*resp = raft.RequestPreVoteResponse{}
-			resp.Term, resp.Granted, err = decodeYesNo(body)
-			return err
-		},
-		send: func(id uint64) error {
-			return t.send(wire.NodeID(target), appendPreVote(appendHead(nil, kindPreVote, id), args), Now)
 		},
 	})
 }
