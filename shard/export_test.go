@@ -3,5 +3,8 @@ package shard
 // RestartRaft does what is done about a transfer that does not end.
 func RestartRaft(r *Replica) { signal(r.stuck) }
 
+// ShortOfCPU makes a group commit measure long waits for the CPU.
+func ShortOfCPU(b *Beat) { b.gosched = func() { b.runQueue.observe(maxDelaySample) } }
+
 // CommandOf returns a command of a session.
 func CommandOf(session int) []byte { return commandOf(session) }

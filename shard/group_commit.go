@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -12,17 +13,24 @@ import (
 // A round is the replication of one Raft entry. Network writes and syncs are most of a round's cost. A cycle is a set
 // of rounds that begin together, and it ends when all those rounds have completed.
 //
-// Each command has one of three priorities. A command is paced if its client session sends at a low rate. A command is
-// prompt if its session sends at a high rate, or if it has no session. Server API calls, sign-ins and deliveries
-// between shards have no session. A background command is one with a [BackgroundKey], and waits at any load. The wait
-// of paced and prompt commands depends on the load:
+// Waiting for a cycle saves CPU time and costs latency, so there are cycles only while the node needs them:
 //
-//   - At low load there are no cycles, and these commands do not wait.
-//   - At moderate load and above, paced commands wait for the next cycle, which begins 12 to 25 ms after the previous
-//     cycle began. If a prompt command enters the same queue, the paced commands are proposed with it.
-//   - At high load prompt commands wait too, so that the senders of the previous cycle have time to send their next
-//     commands. The wait ends when as many commands are queued as the previous cycle had, or after 1.5 times that
-//     cycle's duration.
+//   - The load is moderate if the node gets a steady stream of commands, and high above the rate given to [NewBeat].
+//   - The node is short of CPU if runnable goroutines wait for a processor; see [runQueueDelay].
+//   - A slow disk needs no signal. Writes that arrive during a sync share the next one, and commands that arrive during
+//     a round share the next entry.
+//
+// Each command has one of three priorities:
+//
+//   - A command is paced if its client session sends at a low rate. It waits only while the load is at least moderate
+//     and the node is short of CPU. The next cycle then begins 12 to 25 ms after the previous cycle began. If a prompt
+//     command enters the same queue, the paced commands are proposed with it.
+//   - A command is prompt if its session sends at a high rate, or if it has no session. Server API calls, sign-ins and
+//     deliveries between shards have no session. It waits only at high load, so that the senders of the previous cycle
+//     have time to send their next commands. The wait ends when as many commands are queued as the previous cycle had,
+//     or after 1.5 times that cycle's duration.
+//   - A background command is one with a [BackgroundKey]. It waits for its shard's next entry. From a moderate load on,
+//     so does a read mark of a low-rate session (see [Options.Deferrable]), which saves a round and delays no send.
 //
 // The priorities decide only when an entry is proposed. The entry takes as many waiting commands as fit, in their
 // order, and a full entry never waits for a cycle.
@@ -31,11 +39,13 @@ import (
 // disks sync.
 type Beat struct {
 	sessions sessionRates
+	runQueue runQueueDelay
+	gosched  func() // runtime.Gosched, except in tests
 
 	mu struct {
 		sync.Mutex
-		high     rateThreshold // counts all but background commands
-		moderate rateThreshold // counts paced commands
+		high     rateThreshold // counts paced and prompt commands
+		moderate rateThreshold // counts the same commands
 		cycle    uint64        // number of the latest cycle
 		began    time.Time
 		commands int           // commands in the latest cycle
@@ -51,7 +61,7 @@ const (
 	// burstAllowance is how many commands may arrive at once before a rateThreshold is exceeded.
 	burstAllowance = 32
 	// moderateRateDivisor is the command rate of high load divided by that of moderate load.
-	moderateRateDivisor = 8
+	moderateRateDivisor = 16
 	// Paced commands wait until minInterval after the start of the previous cycle, plus intervalPerCommand for each
 	// command in that cycle.
 	minInterval        = 12 * time.Millisecond
@@ -110,10 +120,10 @@ type participant struct {
 	cycle  uint64 // the cycle that woke it; cleared when it proposes
 }
 
-// NewBeat returns a node's group commit. The load is high above highRate commands per second, and moderate above an
-// eighth of that rate.
+// NewBeat returns a node's group commit. The load is high above highRate commands per second, and moderate above a
+// sixteenth of that rate.
 func NewBeat(highRate int) *Beat {
-	b := new(Beat)
+	b := &Beat{gosched: runtime.Gosched}
 	b.sessions.epoch = time.Now()
 	b.mu.high.gap = time.Second / time.Duration(highRate)
 	b.mu.moderate.gap = moderateRateDivisor * b.mu.high.gap
@@ -124,19 +134,31 @@ func NewBeat(highRate int) *Beat {
 func (b *Beat) Busy() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	now := time.Now()
-	return b.mu.high.exceeded(now) || b.mu.moderate.exceeded(now)
+	return b.mu.moderate.exceeded(time.Now())
 }
 
 // classify returns the priority of a new command.
-func (b *Beat) classify(key uint64, command []byte) priority {
+func (b *Beat) classify(key uint64, command []byte, deferrable func(command []byte) bool) priority {
 	switch {
 	case IsBackground(key):
 		return priorityBackground
-	case b != nil && b.sessions.isLowRate(command):
-		return priorityPaced
+	case b == nil || !b.sessions.isLowRate(command):
+		return priorityPrompt
+	case deferrable(command) && b.Busy():
+		return priorityBackground
 	}
-	return priorityPrompt
+	return priorityPaced
+}
+
+// yield lets other runnable goroutines run first, and measures how long they take.
+func (b *Beat) yield() {
+	if b == nil {
+		runtime.Gosched()
+		return
+	}
+	began := time.Now()
+	b.gosched()
+	b.runQueue.observe(time.Since(began))
 }
 
 // join reports whether a round may begin now. It also returns the round's cycle, or 0 if the round is outside any
@@ -158,7 +180,7 @@ func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok boo
 		}
 	}
 	b.mu.high.add(now, d.total())
-	b.mu.moderate.add(now, d.paced)
+	b.mu.moderate.add(now, d.total())
 	if p.cycle != 0 || urgent {
 		b.mu.commands += d.total()
 	}
@@ -167,9 +189,9 @@ func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok boo
 }
 
 // pacesLocked reports whether the commands in d must wait for the interval between cycles. They must wait if none of
-// them is prompt and the load is at least moderate.
+// them is prompt, the load is at least moderate, and the node is short of CPU.
 func (b *Beat) pacesLocked(d demand, now time.Time) bool {
-	return d.prompt == 0 && b.mu.moderate.exceeded(now)
+	return d.prompt == 0 && b.mu.moderate.exceeded(now) && b.runQueue.shortOfCPU()
 }
 
 // addCommand counts one more command for a participant that is waiting after join.

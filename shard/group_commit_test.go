@@ -1,10 +1,12 @@
 package shard
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -136,20 +138,24 @@ func (r *slowRaft) crowd(t *testing.T, gap time.Duration) time.Duration {
 func TestSlowSessionsShareRounds(t *testing.T) {
 	const ms = time.Millisecond
 	for name, c := range map[string]struct {
-		gap, latency time.Duration
-		rounds       int
+		gap, cpuWait, latency time.Duration
+		rounds                int
 	}{
-		"low load":      {25 * ms, ms, 1000},
-		"moderate load": {5 * ms, 17 * ms, 370},
-		"high load":     {ms, 26 * ms, 80},
+		"low load":                    {50 * ms, ms, ms, 1000},
+		"moderate load":               {5 * ms, 0, ms, 1000},
+		"moderate load, short of CPU": {5 * ms, ms, 17 * ms, 370},
+		"high load":                   {ms, 0, 3 * ms, 1000},
+		"high load, short of CPU":     {ms, ms, 26 * ms, 80},
 	} {
 		virtual.Test(t, func(t *testing.T) {
-			r := newSlowRaft(NewBeat(400), ms, 256)
+			beat := NewBeat(400)
+			beat.gosched = func() { beat.runQueue.observe(c.cpuWait) } // a real wait would add to the latency
+			r := newSlowRaft(beat, ms, 256)
 			defer r.close()
 			if latency := r.crowd(t, c.gap); latency > c.latency || len(r.rounds) > c.rounds {
 				t.Errorf("%s: %d rounds and a latency of %v, want at most %d and %v", name, len(r.rounds), latency, c.rounds, c.latency)
 			}
-			time.Sleep(time.Second)
+			time.Sleep(2 * time.Second)
 			if first, second := r.send(t, 1), r.send(t, 2); first != ms || second != ms {
 				t.Errorf("after %s: lone commands took %v and %v", name, first, second)
 			}
@@ -157,12 +163,73 @@ func TestSlowSessionsShareRounds(t *testing.T) {
 	}
 }
 
+func TestPacingEndsWithTheShortage(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		const round = time.Millisecond
+		var cpuWait atomic.Int64
+		beat := NewBeat(400)
+		beat.gosched = func() { time.Sleep(time.Duration(cpuWait.Load())) }
+		r := newSlowRaft(beat, round, 256)
+		defer r.close()
+		session := 0
+		// longest sends commands of new sessions, 3 ms after each other's responses.
+		longest := func(commands int) (latency time.Duration) {
+			for range commands {
+				time.Sleep(3 * time.Millisecond)
+				session++
+				latency = max(latency, r.send(t, session))
+			}
+			return latency
+		}
+		longest(100)
+		cpuWait.Store(int64(time.Second / 2))
+		longest(1)
+		cpuWait.Store(0)
+		if latency := longest(100); latency != round {
+			t.Errorf("after a single stall, a command took %v", latency)
+		}
+		cpuWait.Store(int64(2 * shortDelay))
+		if latency := longest(100); latency < minInterval/2 {
+			t.Errorf("while goroutines wait for the CPU, commands took at most %v, so they were not paced", latency)
+		}
+		cpuWait.Store(0)
+		longest(delaySamples)
+		if latency := longest(100); latency != round {
+			t.Errorf("after the shortage, a command took %v", latency)
+		}
+	})
+}
+
+func TestReadMarksShareTheNextEntry(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		const round, reader = time.Millisecond, 1
+		r := newSlowRaft(NewBeat(400), round, 256)
+		defer r.close()
+		r.deferrable = func(command []byte) bool { return bytes.Equal(command, commandOf(reader)) }
+		if took := r.send(t, reader); took != round {
+			t.Errorf("on an idle node, a mark took %v", took)
+		}
+		r.crowd(t, 5*time.Millisecond)
+		if took := r.send(t, reader); took != backgroundDelay+round {
+			t.Errorf("on a busy node, a lone mark took %v", took)
+		}
+		before, marked := len(r.rounds), make(chan time.Duration)
+		go func() { marked <- r.send(t, reader) }()
+		time.Sleep(20 * time.Millisecond)
+		if send, mark := r.send(t, 2), <-marked; send != round || mark != 20*time.Millisecond+round || len(r.rounds) != before+1 {
+			t.Errorf("a send took %v and the mark before it %v, in %d rounds", send, mark, len(r.rounds)-before)
+		}
+	})
+}
+
 // Session 0 stands for the server API and for the nodes' own commands.
 func TestSequentialSenderIsNotPaced(t *testing.T) {
 	const round, commands = 4 * time.Millisecond, 200
 	for session := range 2 {
 		virtual.Test(t, func(t *testing.T) {
-			r := newSlowRaft(NewBeat(400), round, 256)
+			beat := NewBeat(400)
+			ShortOfCPU(beat)
+			r := newSlowRaft(beat, round, 256)
 			defer r.close()
 			for range commands {
 				if took := r.send(t, session); took != round {

@@ -34,6 +34,7 @@ func overCountedNetwork(t *testing.T, run func(t *testing.T, g *realGroup, netwo
 	network.reliable = true
 	over := func(n *realNode) raft.Transport {
 		n.opts.Beat = shard.NewBeat(400)
+		shard.ShortOfCPU(n.opts.Beat)
 		return raftnet.New(n.id, 7, countedSocket{socket{network, n.id}, urgent}, raftnet.Options{})
 	}
 	inRealBubbleOver(t, shard.Options{}, over, func(t *testing.T, g *realGroup) {

@@ -40,6 +40,10 @@ type Options struct {
 	// fewer large ones. Default: none, so each replica proposes as soon as it can.
 	Beat *Beat
 
+	// Deferrable reports whether a client's command is so little urgent that it may wait up to 100 ms for the next entry
+	// while the Beat is busy. Default: no command is.
+	Deferrable func(command []byte) bool
+
 	// Bundles reports whether all replicas support entries whose commands share stored rows: see [kernel.Bundled]. It
 	// is called for each entry. Default: false.
 	Bundles func() bool
@@ -115,6 +119,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.AdmitWhenFull == nil {
 		o.AdmitWhenFull = func([]byte) bool { return false }
+	}
+	if o.Deferrable == nil {
+		o.Deferrable = func([]byte) bool { return false }
 	}
 	if o.Fatal == nil {
 		o.Fatal = func(err error) { panic(err) }

@@ -2,7 +2,6 @@ package shard
 
 import (
 	"errors"
-	"runtime"
 	"sync"
 	"time"
 
@@ -40,8 +39,9 @@ type proposer struct {
 	ready        func() bool // see Options.ClockReady
 	stuck        func()      // called when a leadership transfer has blocked Raft for longer than stuckTimeout
 	stuckTimeout time.Duration
-	bundles      func() bool   // see Options.Bundles
-	level        func() uint32 // see Options.Level
+	bundles      func() bool       // see Options.Bundles
+	level        func() uint32     // see Options.Level
+	deferrable   func([]byte) bool // see Options.Deferrable
 	groupCommit  *Beat
 	participant  participant
 
@@ -80,17 +80,18 @@ type batch struct {
 
 func (p *proposer) init(o Options) {
 	p.clock, p.groupCommit, p.participant.wake = o.Clock, o.Beat, p.signal
-	p.ready, p.bundles, p.level = o.ClockReady, o.Bundles, o.Level
+	p.ready, p.bundles, p.level, p.deferrable = o.ClockReady, o.Bundles, o.Level, o.Deferrable
 	p.stuckTimeout = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
 	p.wake = make(chan struct{}, 1)
+	p.timer = time.AfterFunc(backgroundDelay, p.signal)
 	p.batches = make(chan *batch, maxInFlight)
 	p.free = make(chan *batch, maxInFlight+1)
 }
 
 // submit queues a call, or returns the reason for rejecting it.
 func (p *proposer) submit(c call) error {
-	c.priority = p.groupCommit.classify(c.key, c.cmd)
+	c.priority = p.groupCommit.classify(c.key, c.cmd, p.deferrable)
 	refusal := p.checkLeader()
 	p.mu.Lock()
 	switch {
@@ -111,14 +112,26 @@ func (p *proposer) submit(c call) error {
 	if p.mu.delayed {
 		p.groupCommit.addCommand(&p.participant, c.priority)
 	}
-	// Wake the proposing goroutine only if it can act, not for every call.
-	free := p.mu.inFlight == 0 && !p.mu.delayed || p.mu.inFlight < maxInFlight && p.mu.queue.full()
-	act := p.mu.held == 0 && free
+	if c.priority == priorityBackground && p.mu.queue.len() == 1 {
+		p.timer.Reset(backgroundDelay)
+	}
+	act := p.canActLocked(c.priority)
 	p.mu.Unlock()
 	if act {
 		p.signal()
 	}
 	return nil
+}
+
+// canActLocked reports whether a new command lets the proposing goroutine act, which is the only reason to wake it.
+func (p *proposer) canActLocked(prio priority) bool {
+	switch {
+	case p.mu.held > 0:
+		return false
+	case p.mu.queue.full():
+		return p.mu.inFlight < maxInFlight
+	}
+	return p.mu.inFlight == 0 && !p.mu.delayed && prio != priorityBackground
 }
 
 func (p *proposer) signal() {
@@ -155,7 +168,6 @@ func (p *proposer) close() {
 // It owns the channel of batches and closes it.
 func (p *proposer) run() {
 	defer close(p.batches)
-	p.timer = time.AfterFunc(backgroundDelay, p.signal)
 	defer p.timer.Stop()
 	for {
 		b, more := p.next()
@@ -166,7 +178,7 @@ func (p *proposer) run() {
 			<-p.wake
 			// Yield, so that other runnable goroutines can queue their commands first. On a busy node this packs more
 			// commands into the entry. On an idle node it costs nothing.
-			runtime.Gosched()
+			p.groupCommit.yield()
 			continue
 		}
 		p.propose(b)
@@ -198,6 +210,7 @@ func (p *proposer) next() (_ *batch, more bool) {
 	}
 	b := p.batch()
 	b.calls = q.take(b.calls[:0])
+	p.timer.Stop() // for commands that did not fit, waitsLocked sets it again
 	b.cycle, b.err = cycle, refusal
 	p.mu.inFlight++
 	return b, true

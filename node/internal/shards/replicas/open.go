@@ -18,6 +18,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // PrepareFunc may rewrite a replica's Raft stores before Raft starts on them.
@@ -156,6 +157,7 @@ func (s *Set) raftIdentity(r *Replica) shard.Place {
 func (s *Set) raftOptions(r *Replica) shard.Options {
 	o := s.opts.Tuning
 	o.Beat, o.Bundles = s.groupCommit, func() bool { return cluster.KnowsBundles(s.opts.Meta.Table()) }
+	o.Deferrable = movesCursors
 	o.Level = func() uint32 { return cluster.ReachedLevel(s.opts.Meta.Table()) }
 	admission := s.opts.Admission.Of(r.ID)
 	o.Full, o.AdmitWhenFull = admission.Full, admission.AdmitCommand
@@ -169,6 +171,13 @@ func (s *Set) raftOptions(r *Replica) shard.Options {
 		}
 	}
 	return o
+}
+
+// movesCursors reports whether an encoded command stores read or delivery marks.
+func movesCursors(command []byte) bool {
+	var in bin.Reader
+	in.Reset(command)
+	return kernel.OpenCommand(&in) == (*state.MoveCursors)(nil).Kind()
 }
 
 func keyRange(slots wire.SlotRange) raftlog.KeyRange {
