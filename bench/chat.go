@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -35,8 +36,8 @@ type Chat struct {
 	Seed     uint64        // determines the schedule of all requests
 	Interval time.Duration // the report has a row for each interval; 0 means no rows
 	Search   *Search
-	Texts    []string // if set, the conversations begin with these messages, in turn, instead of random bytes
-	Metrics  []string // the metrics address of each node, as HOST:PORT, for counting peer messages
+	Texts    string // if set, the conversations begin with its lines, in turn, instead of random bytes
+	Metrics  string // the metrics address of each node, as HOST:PORT,HOST:PORT, for counting peer messages
 }
 
 // ChatData describes the users and conversations of a [Chat].
@@ -69,9 +70,13 @@ func (b Chat) Validate() error {
 		c.that(b.Interval == 0, "intervals need a rate: a search reports its steps")
 	}
 	b.ChatData.check(&c)
-	c.that(b.Texts == nil || b.Set == "", "texts and the name of a set, expected only one: a set is found by its sizes alone")
-	c.that(!slices.ContainsFunc(b.Texts, func(text string) bool { return text == "" || len(text) > wire.MaxBodyBytes }),
-		"a text that is empty or too long, expected 1 to %d bytes", wire.MaxBodyBytes)
+	if b.Texts != "" {
+		texts := b.texts()
+		c.that(b.Set == "", "texts and the name of a set, expected only one: a set is found by its sizes alone")
+		c.that(len(texts) > 0, "only blank lines, expected at least one line of text")
+		c.that(!slices.ContainsFunc(texts, func(text string) bool { return len(text) > wire.MaxBodyBytes }),
+			"a line of text that is too long, expected at most %d bytes", wire.MaxBodyBytes)
+	}
 	c.that(len(b.Set) <= 16, "a name of %d bytes for the set, expected at most 16", len(b.Set))
 	c.that(b.Zipf >= 0 && b.Zipf <= 4, "a Zipf exponent of %v, expected 0 to 4", b.Zipf)
 	c.that(b.Reads >= 0 && b.Reads <= 1, "%v history reads for each message, expected 0 to 1", b.Reads)
@@ -79,6 +84,16 @@ func (b Chat) Validate() error {
 	c.that(b.Interval == 0 || b.Interval > 0 && b.Duration/b.Interval <= maxIntervals,
 		"an interval of %v, expected 0 or at least 1/%d of the duration", b.Interval, maxIntervals)
 	return c.err()
+}
+
+// texts returns the lines of Texts that are not blank.
+func (b Chat) texts() (lines []string) {
+	for line := range strings.Lines(b.Texts) {
+		if line = strings.TrimSpace(line); line != "" {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 func (d ChatData) check(c *checks) {
@@ -102,7 +117,7 @@ func (b Chat) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	r := &chatRun{Chat: b, target: t, set: newChatSet(b.Set, b.ChatData), bodies: newBodies(b.BodyBytes)}
 	defer r.close()
-	r.traffic.metrics = b.Metrics
+	r.traffic.metrics = strings.FieldsFunc(b.Metrics, func(c rune) bool { return c == ',' })
 	if _, err := r.traffic.sample(ctx); err != nil { // a wrong address must not cost the time of the setup
 		return nil, err
 	}
@@ -133,7 +148,7 @@ type chatRun struct {
 
 // setup finds or creates the data, and signs the users in.
 func (r *chatRun) setup(ctx context.Context) (found bool, err error) {
-	if found, err = r.set.ensure(ctx, r.target, r.Texts); err != nil {
+	if found, err = r.set.ensure(ctx, r.target, r.texts()); err != nil {
 		return false, err
 	}
 	r.waitQuiet(ctx)

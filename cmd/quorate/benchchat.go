@@ -52,7 +52,7 @@ func (c *benchChatCmd) Run(ctx context.Context, e *env) error {
 		ChatData: bench.ChatData{
 			Users: c.Users, Population: c.Population, Conversations: c.Conversations, Online: c.Online, Messages: c.Messages, BodyBytes: c.Body,
 		},
-		Set: c.Set, Zipf: c.Zipf, Reads: c.Reads, Logins: c.Logins, Seed: c.Seed, Interval: c.Interval, Metrics: c.Metrics,
+		Set: c.Set, Zipf: c.Zipf, Reads: c.Reads, Logins: c.Logins, Seed: c.Seed, Interval: c.Interval, Metrics: strings.Join(c.Metrics, ","),
 	}
 	if c.Texts != "" {
 		var err error
@@ -69,24 +69,19 @@ func (c *benchChatCmd) Run(ctx context.Context, e *env) error {
 // maxBenchTextsBytes bounds the file of --texts, which is read into memory.
 const maxBenchTextsBytes = 256 << 20
 
-// readBenchTexts returns the lines of a file that are not blank.
-func readBenchTexts(path string) (texts []string, _ error) {
+// readBenchTexts returns the content of the file of --texts.
+func readBenchTexts(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("read the texts: %w", err)
+		return "", fmt.Errorf("read the texts: %w", err)
 	}
 	defer func() { _ = f.Close() }()
 	content, err := io.ReadAll(io.LimitReader(f, maxBenchTextsBytes+1))
 	if err != nil {
-		return nil, fmt.Errorf("read the texts: %w", err)
+		return "", fmt.Errorf("read the texts: %w", err)
 	}
-	for line := range strings.Lines(string(content)) {
-		if line = strings.TrimSpace(line); line != "" {
-			texts = append(texts, line)
-		}
+	if len(content) == 0 || len(content) > maxBenchTextsBytes {
+		return "", misused("--texts: expected a file with at least one line of text, and at most %d MiB", maxBenchTextsBytes>>20)
 	}
-	if len(texts) == 0 || len(content) > maxBenchTextsBytes {
-		return nil, misused("--texts: expected a file with at least one line of text, and at most %d MiB", maxBenchTextsBytes>>20)
-	}
-	return texts, nil
+	return string(content), nil
 }
