@@ -92,12 +92,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	}
 	defer stopTracing()
 	setThreads(cfg, env.Processors)
-	defer limitHeap(env.Memory, storesOnHeap)()
-	var buffers atomic.Uint64
-	if storesOnHeap {
-		env.StoreBuffers = buffers.Store
-	}
-	defer adjustHeadroom(ctx, env.Memory, &buffers)()
+	defer tuneCollector(ctx, &env)()
 	go onHangup(ctx, hangup, env.Certificates.Reload)
 	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
 	ready := func(*node.Node) {
@@ -114,6 +109,19 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 		return fmt.Errorf("node %s: %w", cfg.Node, c.forgetRemovedEdge(err))
 	}
 	return nil
+}
+
+// tuneCollector sets the garbage collector's limit and headroom for a node. It returns a function that restores them.
+func tuneCollector(ctx context.Context, env *node.Env) (undo func()) {
+	var buffers atomic.Uint64
+	if storesOnHeap {
+		env.StoreBuffers = buffers.Store
+	}
+	undoLimit, undoHeadroom := limitHeap(env.Memory, storesOnHeap), adjustHeadroom(ctx, env.Memory, &buffers)
+	return func() {
+		undoHeadroom()
+		undoLimit()
+	}
 }
 
 // restartAfterDamage re-executes the program if cause is [node.ErrDamaged], because the next start recovers from the

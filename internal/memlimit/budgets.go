@@ -9,9 +9,11 @@ const (
 	// Minimum is the smallest supported limit. With less, full caches can leave no memory for sessions.
 	Minimum = 256 << 20
 
-	// MaxImageFiles and MaxImageRendering are the largest values of the [Budgets] with those names. The latter is enough
-	// for a progressive JPEG of 12 megapixels without subsampling, decoded at its full size.
-	MaxImageFiles, MaxImageRendering = 32 << 20, 192 << 20
+	// MaxImageFiles is the largest value of [Budgets.ImageFiles].
+	MaxImageFiles = 32 << 20
+	// MaxImageRendering is the largest value of [Budgets.ImageRendering]. It is enough for a progressive JPEG of 12
+	// megapixels without subsampling, decoded at its full size.
+	MaxImageRendering = 192 << 20
 	// MaxPending is the largest value of [Budgets.Pending].
 	MaxPending = 4096
 
