@@ -30,8 +30,9 @@ type batch struct {
 	record    []byte // scratch: the encoded [Record]
 	cached    []byte // scratch: a value copied from the cache
 
-	watched [256]bool        // by table; see [batch.Watch]
-	onWrite func(key []byte) // called for the watched tables
+	watched    [256]bool        // by table; see [batch.Watch]
+	onWrite    func(key []byte) // called for the watched tables
+	watchedKey []byte           // reused by noteWrite
 
 	reads, writes  uint64 // rows read and written since the last entry ended
 	rangeDeletions int    // range deletions since the count last reached maxRangeDeletions
@@ -104,9 +105,12 @@ func (b *batch) Watch(f func(key []byte), tables ...byte) {
 	}
 }
 
+// noteWrite passes a copy of the key. Passing the key itself to a function value would move every writer's key buffer
+// to the heap, also for the tables that are not watched.
 func (b *batch) noteWrite(key []byte) {
 	if b.watched[KeyTable(key)] {
-		b.onWrite(key)
+		b.watchedKey = append(b.watchedKey[:0], key...)
+		b.onWrite(b.watchedKey)
 	}
 }
 
