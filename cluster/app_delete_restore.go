@@ -110,6 +110,8 @@ func decodeAppCommand(kind string, body []byte) (Command, error) {
 		return decodeAs[SetProviderKeys](body)
 	case MarkErased{}.kind():
 		return decodeAs[MarkErased](body)
+	case SetCARotation{}.kind():
+		return decodeAs[SetCARotation](body)
 	default:
 		return nil, errUnknownCommand
 	}

@@ -152,7 +152,7 @@ type lifecycleCommand interface {
 // A leveledCommand is proposed only when every node has reached the format level that the level method returns.
 type leveledCommand interface{ level() uint32 }
 
-var _ = []leveledCommand{ConfigureACME{}, RecordOrder{}, AddOperatorKey{}, RevokeOperatorKey{}, SetProviderKeys{}, MarkErased{}}
+var _ = []leveledCommand{ConfigureACME{}, RecordOrder{}, AddOperatorKey{}, RevokeOperatorKey{}, SetProviderKeys{}, MarkErased{}, SetCARotation{}}
 
 func decodeLifecycleCommand(kind string, body []byte) (Command, error) {
 	switch kind {

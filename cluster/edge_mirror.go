@@ -19,8 +19,8 @@ func (t *Table) EdgesServe(app wire.AppID) bool {
 }
 
 // EncodeForEdge encodes the part of the table that an edge with keys may see: nodes, shards, the certificates for
-// clients, and the apps that edges serve. It omits the cluster's settings (which include the gossip key), the ACME
-// account and all join data.
+// clients, and the apps that edges serve. It omits the cluster's settings (which include the gossip key) except
+// [SettingCARotation], the ACME account and all join data.
 func (t *Table) EncodeForEdge() ([]byte, error) {
 	view := t.edgeView()
 	view.Domains = t.rec.Domains
@@ -42,7 +42,7 @@ func (t *Table) EncodeFor(id wire.NodeID) ([]byte, error) {
 	}
 	view, own := t.edgeView(), t.EdgeDomains(&e)
 	if keys := t.Setting(SettingEdgesKeys); keys != "" {
-		view.Settings = map[string]string{SettingEdgesKeys: keys}
+		view.Settings[SettingEdgesKeys] = keys
 	}
 	for _, d := range t.rec.Domains {
 		if !slices.Contains(own, d.Name) {
@@ -61,7 +61,10 @@ func (t *Table) edgeView() *record {
 	view := record{
 		Index: r.Index, ClusterID: r.ClusterID, FormatLevel: r.FormatLevel, Epoch: r.Epoch,
 		Nodes: r.Nodes, Edges: slices.Clone(r.Edges), Shards: r.Shards, Reshape: r.Reshape,
-		ACME: ACMEAccount{Challenge: r.ACME.Challenge},
+		ACME: ACMEAccount{Challenge: r.ACME.Challenge}, Settings: map[string]string{},
+	}
+	if rotation := t.Setting(SettingCARotation); rotation != "" {
+		view.Settings[SettingCARotation] = rotation
 	}
 	for i := range view.Edges {
 		view.Edges[i].JoinID = ""

@@ -81,7 +81,7 @@ func sampleCommands() []Command {
 // TestGoldenCommands reads what earlier builds wrote and writes the same.
 func TestGoldenCommands(t *testing.T) {
 	seen := map[string]bool{}
-	for _, c := range sampleCommands() {
+	for _, c := range append(sampleCommands(), SetCARotation{Previous: `{"phase":"retire"}`, Next: `{"phase":"done"}`, RevokeTokens: true}) {
 		name := c.kind()
 		if addsSigningKey(c) {
 			name += "_signing"

@@ -60,6 +60,8 @@ var keylessRPCs = map[uint8]keylessAccess{
 	route.MethodReady: aboutNodes, route.MethodClock: aboutNodes, route.MethodEdgeHello: aboutNodes,
 	route.MethodEdgeTable: aboutNodes, route.MethodEdgeCerts: aboutNodes, route.MethodEdgeLoad: aboutNodes,
 
+	route.MethodRotateCA: refusedToKeyless, route.MethodReauthenticate: aboutNodes,
+
 	route.MethodTunnel: afterSignIn,
 }
 

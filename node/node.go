@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/admin/health"
 	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/admin/rotation"
 	"github.com/quorate/quorate/node/internal/delivery"
 	"github.com/quorate/quorate/node/internal/delivery/fanout"
 	"github.com/quorate/quorate/node/internal/delivery/pushes"
@@ -122,6 +123,8 @@ type Node struct {
 	recovery   *recovery.Recovery
 	removal    *membership.RemovalWatch
 	joins      *membership.Joins
+	caMember   *rotation.Member      // nil without certificates
+	caRotation *rotation.Coordinator // also nil on an edge node
 
 	edges    *edges.Directory
 	mirror   *cluster.Mirror // an edge node's copy of the cluster table; nil on a storage node
@@ -220,7 +223,7 @@ func (n *Node) open(ctx context.Context) error {
 		n.checkFormatLevel, n.bindPorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
 		n.compareClocks, n.openShards, n.clockMonitor.Await, n.openEdge, n.openFiles, n.openReclaimer, n.openHealth, n.startJobs,
-		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,
+		n.openCARotation, n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins, n.runCARotation,
 	}
 	if n.cfg.isEdge() {
 		steps = n.edgeRoleSteps()

@@ -46,6 +46,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Doctor:      admin.NewDoctor(n.examine),
 		ConfirmTime: n.confirmTime,
 		ACME:        admin.NewACME(n.meta),
+		CA:          admin.CARotation{Coordinator: n.caRotation},
 		Scrub:       admin.NewScrub(n.scrubber.Scrub),
 		Reclaim:     admin.NewReclaim(n.reclaimer),
 		Usage:       admin.NewUsage(n.process()),

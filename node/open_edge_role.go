@@ -21,7 +21,7 @@ import (
 func (n *Node) edgeRoleSteps() []func(context.Context) error {
 	return []func(context.Context) error{
 		n.bindPorts, n.loadPeerList, n.openMux, n.followCluster, n.compareClocks, n.clockMonitor.Await,
-		n.openEdge, n.openHealth, n.startEdgeJobs, n.serveClients, n.openMetrics,
+		n.openEdge, n.openHealth, n.startEdgeJobs, n.openCARotation, n.serveClients, n.openMetrics, n.runCARotation,
 	}
 }
 

@@ -43,6 +43,8 @@ type Welcome struct {
 	Config Config `json:"config,omitzero"`
 	// Authority is the CA's certificate and key, as PEM.
 	Authority []byte `json:"authority,omitempty"`
+	// Trusted has the certificates of all CAs to trust, as PEM. It is set only while the CA is rotated.
+	Trusted []byte `json:"trusted,omitempty"`
 	// Edge holds ready-made certificates for an edge node (one that only serves clients), which never gets the CA's
 	// key.
 	Edge EdgeCertificates `json:"edge,omitzero"`
@@ -95,9 +97,13 @@ func (n *Node) serveJoin(ctx context.Context, request []byte, provenRole string)
 	if w.Config, err = n.redeemToken(ctx, &r); err != nil {
 		return w, err
 	}
-	if w.Config.isEdge() {
+	issuer, trusted, err := n.caMember.ForJoiner(ctx)
+	if err != nil {
+		return w, err
+	}
+	if w.Trusted = trusted; w.Config.isEdge() {
 		edge, _ := n.table().Edge(w.Config.Node)
-		w.Edge, err = certs.IssueEdge(n.env.Certificates.CA(), edge.ID, edge.Host)
+		w.Edge, err = certs.IssueEdge(issuer, edge.ID, edge.Host)
 	} else {
 		w.Authority, err = os.ReadFile(n.cfg.TLS.Authority)
 	}

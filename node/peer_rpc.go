@@ -23,6 +23,8 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodEdgeCerts: {Callers: peer.AllNodes, Handle: n.fromEdgeService((*edges.Service).Certificates)},
 		route.MethodEdgeLoad:  {Callers: peer.AllNodes, OnEdges: true, Handle: n.serveEdgeLoad},
 
+		route.MethodReauthenticate: {Callers: peer.AllNodes, OnEdges: true, Handle: n.serveReauthenticate},
+
 		// Edges that have the apps' keys use these methods to serve their clients. The guard (see peerGuard) also
 		// checks each command or query, because edges are allowed to send only certain kinds.
 		route.MethodPropose:     {Callers: peer.EdgesWithKeys, Inline: n.servePropose},
@@ -46,6 +48,7 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodActivity:      {OnEdges: true, Handle: peer.Answer(n.serveActivity)},
 		route.MethodAppSessions:   {OnEdges: true, Handle: peer.Answer(n.serveAppSessions)},
 		route.MethodErasureBegins: {OnEdges: true, Handle: peer.Answer(n.serveErasureBegins)},
+		route.MethodRotateCA:      {OnEdges: true, Handle: peer.Answer(n.serveRotateCA)},
 		route.MethodBackups:       {Handle: peer.Answer(n.serveBackups)},
 		route.MethodScrubs:        {Handle: n.serveScrubs},
 		route.MethodSpare:         {Handle: n.serveQuorumCheck},

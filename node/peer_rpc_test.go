@@ -66,6 +66,7 @@ func TestPeerRules(t *testing.T) {
 	onEdges := []uint8{
 		route.MethodStatus, route.MethodVitals, route.MethodConnections, route.MethodIsThere, route.MethodLimits, route.MethodEdgeLoad,
 		route.MethodActivity, route.MethodAppSessions, route.MethodClock, route.MethodConfirmTime, route.MethodErasureBegins,
+		route.MethodRotateCA, route.MethodReauthenticate,
 	}
 	whileStarting := []uint8{route.MethodMeta, route.MethodStore, route.MethodClock}
 	mirror := cluster.NewMirror()

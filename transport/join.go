@@ -102,7 +102,7 @@ func sendJoinRequest(ctx context.Context, addr string, config *tls.Config, reque
 func (f Fingerprint) verify(state tls.ConnectionState) error {
 	chain := state.PeerCertificates
 	if len(chain) != 2 || sha256.Sum256(chain[1].Raw) != f {
-		return fmt.Errorf("%w: it is of another cluster than the token", ErrIdentity)
+		return fmt.Errorf("%w: it is of another cluster than the token, or the CA was rotated after the token was made", ErrIdentity)
 	}
 	if id, _ := identityOf(chain[0]); id.IsEdge() { // an edge node is less trusted, and must not see the join token
 		return fmt.Errorf("%w: it is an edge node", ErrIdentity)

@@ -24,6 +24,7 @@ type Credentials struct {
 	pair         atomic.Pointer[KeyPair]
 	allow        func(*x509.Certificate, Identity) error
 	joinHandlers atomic.Pointer[joinHandlers] // nil: this node serves no join requests
+	open         openPeers
 
 	seen struct {
 		sync.Mutex
@@ -55,8 +56,31 @@ func (c *Credentials) Identity() Identity {
 	return id
 }
 
-// Trust replaces the trusted CAs. Open connections are not affected.
-func (c *Credentials) Trust(pool *x509.CertPool) { c.pool.Store(pool) }
+// Trust replaces the trusted CAs, and closes the connections of peers whose CA is no longer among them.
+func (c *Credentials) Trust(pool *x509.CertPool) {
+	if c.pool.Swap(pool).Equal(pool) {
+		return
+	}
+	for _, conn := range c.untrusted(pool) {
+		_ = conn.raw.NetConn().Close() // its owner gets an error, and calls Close
+	}
+}
+
+// adopt wraps a connection whose handshake has used these credentials, and tracks it until it is closed.
+func (c *Credentials) adopt(raw *tls.Conn) (*tlsConn, error) {
+	conn, err := newTLSConn(raw)
+	if err != nil {
+		return nil, err
+	}
+	chain := raw.ConnectionState().PeerCertificates
+	conn.tracked = &c.open
+	c.open.add(conn, chain)
+	if !c.issuedBy(c.pool.Load(), chain) { // Trust was called during the handshake
+		conn.abandon()
+		return nil, fmt.Errorf("%w: its CA is no longer trusted", ErrIdentity)
+	}
+	return conn, nil
+}
 
 // Renew replaces the node's certificate with a new one for the same node and cluster. Only new connections use the new
 // certificate.
@@ -112,7 +136,7 @@ func (c *Credentials) verify(state tls.ConnectionState, wantNode wire.NodeID) er
 	if at.Before(cert.NotBefore) {
 		at = cert.NotBefore
 	}
-	if err := c.verifyChain(state.PeerCertificates, at); err != nil {
+	if err := verifyChain(c.pool.Load(), state.PeerCertificates, at); err != nil {
 		return c.explain(state.PeerCertificates, err)
 	}
 	id, err := identityOf(cert)
@@ -143,17 +167,17 @@ func (c *Credentials) explain(chain []*x509.Certificate, err error) error {
 	if identityErr == nil && id.Cluster != c.cluster {
 		return fmt.Errorf("%w: of cluster %.64q, expected %q: %w", ErrIdentity, id.Cluster, c.cluster, err)
 	}
-	if identityErr == nil && c.wall().After(leaf.NotAfter) && c.verifyChain(chain, leaf.NotAfter) == nil {
+	if identityErr == nil && c.wall().After(leaf.NotAfter) && verifyChain(c.pool.Load(), chain, leaf.NotAfter) == nil {
 		c.recordSeen(id, leaf)
 		return fmt.Errorf("the certificate of node %s has ended on %s: %w", id.Node, leaf.NotAfter.Format(time.DateOnly), err)
 	}
 	return fmt.Errorf("verify a node's certificate: %w", err)
 }
 
-// verifyChain checks that the first certificate chains to a trusted CA and is valid at the given time.
-func (c *Credentials) verifyChain(chain []*x509.Certificate, at time.Time) error {
+// verifyChain checks that the first certificate chains to a CA in pool and is valid at the given time.
+func verifyChain(pool *x509.CertPool, chain []*x509.Certificate, at time.Time) error {
 	_, err := chain[0].Verify(x509.VerifyOptions{
-		Roots:         c.pool.Load(),
+		Roots:         pool,
 		Intermediates: PoolOf(chain[1:]...),
 		CurrentTime:   at,
 		// Node certificates have both usages, so checking one works for both ends.
@@ -193,7 +217,7 @@ func (c *Credentials) Check() error {
 	if at.After(pair.Leaf.NotAfter) {
 		at = pair.Leaf.NotAfter
 	}
-	err := c.verifyChain(append([]*x509.Certificate{pair.Leaf}, pair.Chain...), at)
+	err := verifyChain(c.pool.Load(), append([]*x509.Certificate{pair.Leaf}, pair.Chain...), at)
 	if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.Expired {
 		return nil // the CA certificate has expired
 	}

@@ -21,6 +21,7 @@ type tlsConn struct {
 	edge       bool // the peer is an edge node, which only serves clients
 	reader     frameReader
 	closeState closeState
+	tracked    *openPeers // nil unless [Credentials.adopt] has made the connection
 }
 
 var _ optional.PeerRole = (*tlsConn)(nil)
@@ -122,9 +123,18 @@ func (c *tlsConn) Peer() wire.NodeID { return c.peer }
 // PeerIsEdge reports whether the peer presented an edge node's certificate.
 func (c *tlsConn) PeerIsEdge() bool { return c.edge }
 
+// abandon closes a tracked connection that was never used.
+func (c *tlsConn) abandon() {
+	c.tracked.remove(c)
+	_ = c.raw.NetConn().Close()
+}
+
 func (c *tlsConn) Close(code CloseCode, reason string) error {
 	if c.closeState.closed.Swap(true) {
 		return nil
+	}
+	if c.tracked != nil {
+		c.tracked.remove(c)
 	}
 	until := time.Now().Add(CloseLinger)
 	err := c.raw.SetDeadline(until)

@@ -45,7 +45,11 @@ func (d *NodeDialer) Dial(ctx context.Context, node wire.NodeID, addr string) (C
 	if err != nil {
 		return nil, fmt.Errorf("dial node %s at %s: %w", node, addr, err)
 	}
-	return newTLSConn(raw.(*tls.Conn)) // tls.Dialer guarantees this type
+	conn, err := d.credentials.adopt(raw.(*tls.Conn)) // tls.Dialer guarantees this type
+	if err != nil {
+		return nil, fmt.Errorf("dial node %s at %s: %w", node, addr, err)
+	}
+	return conn, nil
 }
 
 // nodeListener accepts connections over TLS 1.3.
@@ -137,7 +141,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	}
 	var conn *tlsConn
 	if err == nil {
-		conn, err = newTLSConn(secured)
+		conn, err = l.credentials.adopt(secured)
 	}
 	if err != nil {
 		l.logRefusal(secured, err)
@@ -147,7 +151,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	select {
 	case l.ready <- conn:
 	case <-ctx.Done():
-		_ = raw.Close()
+		conn.abandon()
 	}
 }
 

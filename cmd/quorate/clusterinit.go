@@ -81,5 +81,5 @@ func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID,
 		Cluster: name, Node: w.Name, TLS: tls, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
 		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.advertised()}, Apps: []node.BootstrapApp{first}},
 	}
-	return cfg, ca, w.writeWithCA(dir, cfg, ca.Pair())
+	return cfg, ca, w.writeWithCA(dir, cfg, ca.Pair(), nil)
 }

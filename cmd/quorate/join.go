@@ -79,7 +79,10 @@ func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
 
 func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 	if w.Config.Role == node.RoleEdge {
-		return c.writeFiles(c.Dir, w.Config, map[string][]byte{caCertificate: w.Edge.CA, nodeCertificate: w.Edge.Node, clientCertificate: w.Edge.Client})
+		if w.Trusted == nil {
+			w.Trusted = w.Edge.CA
+		}
+		return c.writeFiles(c.Dir, w.Config, map[string][]byte{caCertificate: w.Trusted, nodeCertificate: w.Edge.Node, clientCertificate: w.Edge.Client})
 	}
 	if c.Role == node.RoleEdge { // an older node ignored the role
 		return fmt.Errorf("remove node %s again: %w", w.Config.Node, cluster.ErrOldNodes)
@@ -96,7 +99,7 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 	if err != nil {
 		return err
 	}
-	return c.writeWithCA(c.Dir, w.Config, authority)
+	return c.writeWithCA(c.Dir, w.Config, authority, w.Trusted)
 }
 
 // requestJoin sends a join request to each node that the token lists, in turn. It stops when one of them admits or

@@ -93,14 +93,18 @@ func (w locationFlags) advertised() node.BootstrapNode {
 	return node.BootstrapNode{ID: w.Name, Zone: w.Zone, HTTP: clients, QUIC: clients, Peer: w.address(host, 1), Gossip: w.address(host, 2)}
 }
 
-// writeWithCA is like writeFiles for a storage node, which also gets the CA's certificate and key.
-func (w locationFlags) writeWithCA(dir string, cfg node.Config, authority *transport.KeyPair) error {
+// writeWithCA is like writeFiles for a storage node, which also gets the CA's certificate and key. The node trusts
+// only that CA, unless trusted lists others too.
+func (w locationFlags) writeWithCA(dir string, cfg node.Config, authority *transport.KeyPair, trusted []byte) error {
 	withKey, err := authority.MarshalPEM()
 	if err != nil {
 		return err
 	}
+	if trusted == nil {
+		trusted = authority.CertPEM()
+	}
 	cfg.TLS.Authority = "ca.pem"
-	return w.writeFiles(dir, cfg, map[string][]byte{cfg.TLS.Authority: withKey, caCertificate: authority.CertPEM()})
+	return w.writeFiles(dir, cfg, map[string][]byte{cfg.TLS.Authority: withKey, caCertificate: trusted})
 }
 
 // writeFiles completes cfg with the listen addresses and file names. It writes the certificates into dir, and then the

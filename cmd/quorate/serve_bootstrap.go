@@ -88,5 +88,5 @@ func (c *serveCmd) bootstrapCluster(ctx context.Context, e *env, given *node.Con
 	return c.writeWithCA(c.Dir, node.Config{
 		Cluster: ca.Cluster(), Node: c.Name, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
 		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{c.advertised()}},
-	}, ca.Pair())
+	}, ca.Pair(), nil)
 }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/internal/kubernetes"
 	"github.com/quorate/quorate/node"
 )
@@ -59,7 +60,7 @@ func (c *serveCmd) useZone(e *env, zone string, err error) error {
 //
 // A file that everyone can read is left as it is, and refused later: no volume does that.
 func closeKeyFiles(e *env, cfg *node.Config) error {
-	for _, path := range []string{cfg.TLS.Authority, cfg.TLS.Node, cfg.TLS.Client} {
+	for _, path := range []string{cfg.TLS.Authority, cfg.TLS.Authority + carotation.PendingSuffix, cfg.TLS.Node, cfg.TLS.Client} {
 		info, err := os.Lstat(path)
 		if err != nil || !info.Mode().IsRegular() || filepath.Dir(path) != filepath.Clean(cfg.Dir) {
 			continue // the node reports a missing file when it needs it

@@ -90,6 +90,10 @@ func (p *peers) Listen(context.Context) (transport.NodeListener, error) {
 // Dial implements mux.Dialer.
 func (p *peers) Dial(ctx context.Context, to wire.NodeID, _ string) (transport.Conn, error) {
 	w := p.l.m.w
+	if err := w.pki.handshake(p.l.m.id, to); err != nil {
+		w.problem("A37: %v", err)
+		return nil, err
+	}
 	for _, m := range w.machines {
 		if m.id == to {
 			return w.links.dial(ctx, p.l.addr, m, "")

@@ -13,7 +13,8 @@ import (
 type plan struct {
 	nodes, shards int
 	edges         int
-	keyless       bool          // the edges tunnel their clients
+	keyless       bool // the edges tunnel their clients
+	ca            caMode
 	trouble       time.Duration // how long the nemesis is at work
 	kinds         []kind        // the faults there are
 	replicas      shard.Options

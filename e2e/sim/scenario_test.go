@@ -64,6 +64,8 @@ var scenarios = map[string]scenario{
 	"wrong clock":    {plan: withEdges, play: wrongClock},
 	"all clocks":     {plan: withEdges, play: allClocks},
 	"keyless edges":  {plan: withKeylessEdges, play: keylessEdges},
+	"ca rotation":    {plan: withCA(caOnNodes), play: caRotation},
+	"offline ca":     {plan: withCA(caOffline), play: caRotation},
 	"edge links":     {plan: withEdges, play: edgeLinks},
 	"edge table":     {plan: withEdges, play: edgeTable},
 	"edge leaves":    {plan: withEdges, play: edgeLeaves},
@@ -140,6 +142,7 @@ func play(t *testing.T, name string) {
 			sc.plan(&p)
 		}
 		s := &stage{world: newWorld(ctx, p, seed, rec, logger), t: t, dice: newDice(seed, 3)}
+		s.pki = newPKI(t, p.ca)
 		s.found()
 		s.awaitServing()
 		sc.play(s)

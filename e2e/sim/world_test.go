@@ -37,6 +37,7 @@ type world struct {
 	logger *slog.Logger
 	chance *dice // of what is drawn while things happen: delays, loss
 	links  *links
+	pki    *pki // nil: the nodes have no certificates
 	ear    *ear // outside
 	people *peopleReceiver
 	engine engine
@@ -184,7 +185,13 @@ func (l *life) run(ctx context.Context) {
 		cfg.Role, cfg.Bootstrap = l.m.joined.Role, l.m.joined.Bootstrap
 	}
 	cfg.Start.DiskLost = l.m.word.Load()
-	l.err = node.Run(ctx, cfg, l.env(), func(up *node.Node) {
+	env := l.env()
+	if w.pki != nil {
+		if err := w.pki.equip(l, &cfg, &env); err != nil {
+			w.problem("A37: %s cannot use its certificates: %v", l.addr, err)
+		}
+	}
+	l.err = node.Run(ctx, cfg, env, func(up *node.Node) {
 		l.up.Store(up)
 		close(l.ready)
 		if !l.died.Load() {

@@ -209,5 +209,11 @@ const MethodProviderKeys uint8 = 58
 // format level 23 refuses it.
 const MethodStartSinks uint8 = 59
 
+// The RPCs that rotate the cluster's CA. They need format level 23.
+const (
+	MethodRotateCA       uint8 = 64 // gives a node its new key or certificates, and asks how far it has come
+	MethodReauthenticate uint8 = 65 // asks a node to tie its open connections to its new certificate
+)
+
 // MethodErasureBegins tells a node that an erasure has changed an app's filter of erased users. It needs format level 23.
 const MethodErasureBegins uint8 = 66

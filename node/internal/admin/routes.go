@@ -3,6 +3,7 @@ package admin
 import (
 	"net/http"
 
+	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/audit"
@@ -56,6 +57,7 @@ type Handlers struct {
 	Doctor      *Doctor
 	ConfirmTime ConfirmTime
 	ACME        *ACME
+	CA          CARotation
 	Scrub       *Scrub
 	Reclaim     *Reclaim
 	Usage       *Usage
@@ -110,6 +112,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/reclaim", Access: Operator, Describe: fields("ignore_backups"), Handle: h.Reclaim.run},
 		{Pattern: "GET /v1/cluster/acme", Access: Operator, Effect: audit.Reads, Handle: h.ACME.get},
 		{Pattern: "PATCH /v1/cluster/acme", Access: Operator, Describe: describeACME, Handle: h.ACME.update},
+		{Pattern: "POST " + carotation.Path, Access: Operator, Describe: fields("id", "confirm", "without"), Repeated: true, Handle: h.CA.step},
 
 		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},

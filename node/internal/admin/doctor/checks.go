@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/internal/oslimit"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/health"
@@ -157,6 +159,12 @@ func (e *examination) checkCertificates(node *adminapi.ProcessStatus) {
 		default:
 			e.problem("certificates", node.ID, text, renew)
 		}
+	}
+}
+
+func (e *examination) checkCARotation(table *cluster.Table) {
+	if r, _ := carotation.Parse(table.Setting(cluster.SettingCARotation)); r.Active() {
+		e.warn("certificates", "", r.Warning(), carotation.ResumeAdvice)
 	}
 }
 

@@ -56,6 +56,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	e.found = append(e.found, openFindings(d.table().Apps())...)
 	e.checkRetention(d.table().Apps())
 	e.checkEdges(d.table())
+	e.checkCARotation(d.table())
 	e.checkACME(acme.Status(d.table()).Domains)
 	policy, _ := cluster.PolicyOf(d.table())
 	e.replicas = policy.Replicas

@@ -170,6 +170,7 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 		s.Healthy = s.Healthy && s.Shards[i].Healthy
 	}
 	warnOfCertificates(&s, c.local.Wall())
+	warnOfCARotation(&s, table)
 	warnOfCutLinks(&s)
 	warnOfEdges(&s, c.local.Wall())
 	warnOfDivergence(&s)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
@@ -134,5 +135,12 @@ func warnOfCertificates(s *adminapi.Status, now time.Time) {
 func warnOfNoOperator(s *adminapi.Status, table *cluster.Table) {
 	if table.Setting(adminapi.SettingOperator) == "" && len(table.Apps()) > 1 {
 		s.Warnings = append(s.Warnings, NoOperatorWarning)
+	}
+}
+
+// warnOfCARotation warns while the old CA is still trusted. Nothing fails because of it, so the cluster stays healthy.
+func warnOfCARotation(s *adminapi.Status, table *cluster.Table) {
+	if r, _ := carotation.Parse(table.Setting(cluster.SettingCARotation)); r.Active() {
+		warn(s, "%s: %s", r.Warning(), carotation.ResumeAdvice)
 	}
 }

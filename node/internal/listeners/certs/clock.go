@@ -53,12 +53,12 @@ func (m *Manager) knowsTime() bool { return !m.opts.AwaitClock || m.clock != nil
 func (m *Manager) useTemporaryCert(stored *transport.KeyPair) error {
 	now, leaf := m.system(), stored.Leaf
 	valid := !now.Before(leaf.NotBefore) && now.Before(leaf.NotAfter)
-	if valid || m.knowsTime() || m.ca == nil || m.opts.Files.NodeKey != "" || !signedBy(leaf, m.ca.Pair().Leaf) {
+	if valid || m.knowsTime() || m.CA() == nil || m.opts.Files.NodeKey != "" || !signedBy(leaf, m.CA().Pair().Leaf) {
 		return nil
 	}
 	times := []time.Time{leaf.NotBefore, leaf.NotAfter, now, now.Add(warnBefore)}
 	from, until := slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare)
-	ca, err := transport.OpenCA(m.ca.Pair(), func() time.Time { return from })
+	ca, err := transport.OpenCA(m.CA().Pair(), func() time.Time { return from })
 	if err != nil {
 		return err
 	}

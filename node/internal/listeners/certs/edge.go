@@ -26,7 +26,7 @@ type EdgeCertificates struct {
 // IssueEdge issues the certificates of an edge node. host is the name or address at which clients reach that edge.
 func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificates, _ error) {
 	forNodes, err1 := ca.IssueEdge(id, 0)
-	forClients, err2 := ca.IssueServer([]string{host, "localhost", "127.0.0.1"}, 0)
+	forClients, err2 := ca.IssueServer(EdgeHosts(host), 0)
 	if err := errors.Join(err1, err2); err != nil {
 		return c, err
 	}
@@ -35,6 +35,9 @@ func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificate
 	c.Client, err2 = forClients.MarshalPEM()
 	return c, errors.Join(err1, err2)
 }
+
+// EdgeHosts returns the hosts in an edge's certificate for clients.
+func EdgeHosts(host string) []string { return []string{host, "localhost", "127.0.0.1"} }
 
 // RejoinAdvice returns recovery instructions for an edge whose certificate has expired. Such an edge cannot connect to
 // renew the certificate.
@@ -89,6 +92,8 @@ func (m *Manager) renewEdge(ctx context.Context, fetch func(context.Context) (Ed
 	if err != nil {
 		return err
 	}
+	m.writing.Lock()
+	defer m.writing.Unlock()
 	use := func(path string, text []byte) error {
 		return m.renew(path, roots[0], func([]string) (*transport.KeyPair, error) { return transport.ParseKeyPair(text) }, nil)
 	}

@@ -20,7 +20,7 @@ func (m *Manager) CA() *transport.CA {
 	if m == nil {
 		return nil
 	}
-	return m.ca
+	return m.ca.Load()
 }
 
 func (m *Manager) openCA() error {
@@ -33,12 +33,14 @@ func (m *Manager) openCA() error {
 		m.logger.Warn("tls.authority is missing: this node cannot renew certificates or let nodes join", "file", path)
 		return nil
 	}
+	var ca *transport.CA
 	if err == nil {
-		m.ca, err = transport.OpenCA(pair, m.opts.Wall)
+		ca, err = transport.OpenCA(pair, m.opts.Wall)
 	}
 	if err != nil {
 		return startup.SetupErrorf("tls.authority, the certificate and key of the cluster's CA: %w", err)
 	}
+	m.ca.Store(ca)
 	return m.issue()
 }
 
@@ -46,16 +48,17 @@ func (m *Manager) openCA() error {
 // two thirds of their lifetime. It leaves a certificate alone if another CA signed
 // it, or if its key is in a separate file.
 func (m *Manager) issue() error {
-	if m.ca == nil {
+	ca := m.CA()
+	if ca == nil {
 		return nil
 	}
 	if _, err := os.Stat(m.opts.Files.Authority); errors.Is(err, fs.ErrNotExist) {
 		return nil // the CA file was deleted: behave as after a restart, and write no key into a wiped directory
 	}
-	root := m.ca.Pair().Leaf
+	root := ca.Pair().Leaf
 	return errors.Join(
-		m.renew(m.opts.Files.Node, root, func([]string) (*transport.KeyPair, error) { return m.ca.IssueNode(m.opts.Node, nil, 0) }, nil),
-		m.renew(m.opts.Files.Client, root, func(hosts []string) (*transport.KeyPair, error) { return m.ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
+		m.renew(m.opts.Files.Node, root, func([]string) (*transport.KeyPair, error) { return ca.IssueNode(m.opts.Node, nil, 0) }, nil),
+		m.renew(m.opts.Files.Client, root, func(hosts []string) (*transport.KeyPair, error) { return ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
 }
 
 // renew writes a new certificate to path if the file is missing, or if its certificate was signed by rootCA and is due
@@ -68,10 +71,7 @@ func (m *Manager) renew(path string, rootCA *x509.Certificate, issue func(hosts 
 		if m.now().Before(rootCA.NotBefore) {
 			return nil // the clock is behind the CA's start date: peers accept the old certificate, but would reject a new one
 		}
-		hosts = append(hosts, old.Leaf.DNSNames...)
-		for _, ip := range old.Leaf.IPAddresses {
-			hosts = append(hosts, ip.String())
-		}
+		hosts = append(hosts, hostsOf(old.Leaf)...)
 	}
 	pair, err := issue(slices.Compact(slices.Sorted(slices.Values(hosts))))
 	if err == nil {
@@ -93,6 +93,14 @@ func (m *Manager) isFresh(leaf *x509.Certificate, hosts []string) bool {
 	old := known && leaf.NotAfter.Sub(now) <= leaf.NotAfter.Sub(leaf.NotBefore)/3+day
 	future := trusted && now.Before(leaf.NotBefore) && !mutant.On(mutant.FutureCertificateKept)
 	return !old && !future && !slices.ContainsFunc(hosts, func(host string) bool { return leaf.VerifyHostname(host) != nil })
+}
+
+func hostsOf(leaf *x509.Certificate) []string {
+	hosts := slices.Clone(leaf.DNSNames)
+	for _, ip := range leaf.IPAddresses {
+		hosts = append(hosts, ip.String())
+	}
+	return hosts
 }
 
 func signedBy(leaf, root *x509.Certificate) bool { return leaf.CheckSignatureFrom(root) == nil }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -39,18 +40,23 @@ type Options struct {
 
 // Manager holds a node's current certificates.
 type Manager struct {
-	opts      Options
-	logger    *slog.Logger
-	system    clock.Wall
-	clock     Clock                             // nil before UseClock
-	temporary bool                              // the field nodes holds the certificate from [Manager.useTemporaryCert]; owned by Run
-	ca        *transport.CA                     // nil if the node does not have the CA's key
-	nodes     *transport.Credentials            // for connections between nodes
-	clients   atomic.Pointer[transport.KeyPair] // presented to clients
-	own       atomic.Pointer[[]Certificate]
-	expiries  expiryLog
-	reloads   chan struct{}     // holds a pending call of Reload
-	checksum  [sha256.Size]byte // of the files as last read; owned by Run
+	opts     Options
+	logger   *slog.Logger
+	system   clock.Wall
+	clock    Clock                        // nil before UseClock
+	ca       atomic.Pointer[transport.CA] // nil if the node does not have the CA's key
+	nodes    *transport.Credentials       // for connections between nodes
+	own      atomic.Pointer[[]Certificate]
+	inUse    atomic.Pointer[bundle]
+	expiries expiryLog
+	reloads  chan struct{} // holds a pending call of Reload
+
+	// writing makes renewals, reloads and the steps of a [Rotator] take turns, so that none acts on files that another
+	// is replacing. It guards the fields below. No connection or request waits for it.
+	writing   sync.Mutex
+	temporary bool              // the field nodes holds the certificate from [Manager.useTemporaryCert]
+	checksum  [sha256.Size]byte // of the files as last read
+	unusable  error             // why those files are not in use
 }
 
 // Open loads the certificates. It returns an error if other nodes would reject them, except as described at
@@ -75,7 +81,7 @@ func Open(opts Options) (*Manager, error) {
 func (m *Manager) NodeCredentials() *transport.Credentials { return m.nodes }
 
 // ClientFacing returns the current certificate that is shown to clients.
-func (m *Manager) ClientFacing() *transport.KeyPair { return m.clients.Load() }
+func (m *Manager) ClientFacing() *transport.KeyPair { return m.inUse.Load().clients }
 
 // Own describes the node's certificates. A nil Manager has none.
 func (m *Manager) Own() []Certificate {
@@ -117,7 +123,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 	for {
 		for _, own := range *m.own.Load() {
-			if learned == nil || m.ca == nil { // otherwise postpone the warning: this node might renew the certificate once it knows the cluster's time
+			if learned == nil || m.CA() == nil { // otherwise postpone the warning: this node might renew the certificate once it knows the cluster's time
 				m.expiries.check(m.opts.Node, own, m.opts.Wall())
 			}
 		}
@@ -128,7 +134,9 @@ func (m *Manager) Run(ctx context.Context) error {
 			learned = nil
 			m.refresh()
 		case <-m.reloads:
+			m.writing.Lock()
 			m.reload(m.opts.Files.checksum())
+			m.writing.Unlock()
 		case <-ctx.Done():
 			return nil
 		}
@@ -137,12 +145,22 @@ func (m *Manager) Run(ctx context.Context) error {
 
 // refresh renews the certificates that are due, and reloads the files if they have changed.
 func (m *Manager) refresh() {
+	m.writing.Lock()
+	defer m.writing.Unlock()
 	if err := m.issue(); err != nil {
 		m.logger.Error("a certificate was not renewed", "error", err)
 	}
 	if sum := m.opts.Files.checksum(); sum != m.checksum || m.temporary && m.knowsTime() {
 		m.reload(sum)
 	}
+}
+
+// syncFiles reloads the files if they have changed, and returns an error if they are not in use.
+func (m *Manager) syncFiles() error {
+	if sum := m.opts.Files.checksum(); sum != m.checksum {
+		m.reload(sum)
+	}
+	return m.unusable
 }
 
 // reload reads the files and uses them, or logs why it cannot.
@@ -155,7 +173,7 @@ func (m *Manager) reload(sum [sha256.Size]byte) {
 	if err == nil {
 		err = errors.Join(m.nodes.Renew(b.node), m.useTemporaryCert(b.node))
 	}
-	if err != nil {
+	if m.unusable = err; err != nil {
 		m.logger.Error("the new certificates cannot be used: keeping the previous ones", "error", err)
 		return
 	}
@@ -178,9 +196,9 @@ func (m *Manager) refuseExpired(b bundle) error {
 	return errors.Join(errs...)
 }
 
-// use publishes the client-facing certificate and the descriptions of all certificates.
+// use publishes the certificates and their descriptions.
 func (m *Manager) use(b bundle) {
-	m.clients.Store(b.clients)
+	m.inUse.Store(&b)
 	if leaf := b.clients.Leaf; len(leaf.DNSNames)+len(leaf.IPAddresses) == 0 {
 		m.logger.Warn("the certificate for clients names no host, so no client will trust it", "file", m.opts.Files.Client)
 	}

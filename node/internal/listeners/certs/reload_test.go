@@ -72,10 +72,10 @@ func TestReload(t *testing.T) {
 			}
 		}
 		wait("")
-		first := c.clients.Load()
+		first := c.ClientFacing()
 		w.Issue(0)
 		wait("certificates were reloaded")
-		second := c.clients.Load()
+		second := c.ClientFacing()
 		if second.Leaf.Equal(first.Leaf) {
 			t.Error("clients are still shown the old certificate")
 		}
@@ -83,7 +83,7 @@ func TestReload(t *testing.T) {
 		w.Write("client.pem", []byte("half a fi"))
 		wait("keeping the previous ones")
 		wait("") // once
-		if c.clients.Load() != second {
+		if c.ClientFacing() != second {
 			t.Error("a broken file replaced a good certificate")
 		}
 		c.Reload()
@@ -94,7 +94,7 @@ func TestReload(t *testing.T) {
 
 		w.Issue(time.Second) // it has ended when it is read
 		wait("expired on")
-		if c.clients.Load() != second {
+		if c.ClientFacing() != second {
 			t.Error("an ended certificate replaced a good one")
 		}
 

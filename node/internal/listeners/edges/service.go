@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/listeners/certs"
 	"github.com/quorate/quorate/node/internal/router/propose"
@@ -93,8 +94,12 @@ func (s *Service) Table(ctx context.Context, from wire.NodeID, body []byte) ([]b
 	return table.EncodeFor(from)
 }
 
-// Certificates issues new certificates to an edge.
+// Certificates issues new certificates to an edge. It refuses while the CA is switched, because the caller may then
+// have made its certificate with the old CA's key. The rotation itself gives each edge its new ones.
 func (s *Service) Certificates(_ context.Context, from wire.NodeID, _ []byte) ([]byte, error) {
+	if r, err := carotation.Parse(s.Meta.Table().Setting(cluster.SettingCARotation)); err != nil || r.Switching() {
+		return nil, wire.Errorf(wire.CodeUnavailable, "", "the cluster's CA is being rotated")
+	}
 	e, ok := s.Meta.Table().Edge(from)
 	if s.CA == nil || !ok {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "the storage node does not have the key of the cluster's CA")
