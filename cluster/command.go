@@ -176,6 +176,10 @@ func decodeLifecycleCommand(kind string, body []byte) (Command, error) {
 		return decodeAs[AddOperatorKey](body)
 	case RevokeOperatorKey{}.kind():
 		return decodeAs[RevokeOperatorKey](body)
+	case SetSSO{}.kind():
+		return decodeAs[SetSSO](body)
+	case StartSSOSession{}.kind():
+		return decodeAs[StartSSOSession](body)
 	default:
 		return decodeACMECommand(kind, body)
 	}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,7 +30,7 @@ func sampleCommands() []Command {
 		panic(err)
 	}
 	setUp.FormatLevel = 1 // as it was written first
-	return []Command{
+	commands := []Command{
 		setUp,
 		PutNode{b.Nodes[0]},
 		SetPlacement{Shard: 2, Placement: Placement{Version: 2, Voters: []wire.NodeID{"n1", "n2"}, Nonvoters: []wire.NodeID{"n3"}, Preferred: "n2"}},
@@ -75,7 +76,10 @@ func sampleCommands() []Command {
 		PutApp{App{ID: "sso", Key: "k", MasterKey: "m", Settings: map[string]string{"oidc.issuer": "https://login.test"}}},
 		SetProviderKeys{App: "sso", Settings: map[string]string{"oidc.issuer": "https://login.test"}, Keys: []string{`{"kid":"a"}`}},
 		MarkErased{App: "sso", Slots: []wire.Slot{17, 4000}},
+		SetSSO{testSSO()},
 	}
+	version := uint64(slices.IndexFunc(commands, func(c Command) bool { return c.kind() == SetSSO{}.kind() }) + 2) // the tests' first index is 2
+	return append(commands, StartSSOSession{Version: version, Key: testSession("ann", "3a3b")})
 }
 
 // TestGoldenCommands reads what earlier builds wrote and writes the same.
@@ -120,7 +124,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers", recordErased: "record_erased"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers", recordErased: "record_erased", recordSSO: "record_sso"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

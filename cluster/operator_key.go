@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/quorate/quorate/internal/sso"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -42,11 +43,14 @@ type OperatorKey struct {
 	// restoring a backup. The key then no longer matches its hash, so it stops working instead of gaining full access.
 	Moderates wire.AppID `json:"moderates,omitempty"`
 
-	// Link marks the key of a sign-in link. Signing out revokes such a key.
+	// Link marks the key of a sign-in link, or of a session of single sign-on. Signing out revokes such a key.
 	Link bool `json:"link,omitempty"`
 	// Parent is the hash of the operator key that created the link, if any. The link shares its parent's name, and is
 	// revoked with its parent.
 	Parent string `json:"parent,omitempty"`
+	// Subject is the identity provider's id for the person, if the key is a session of single sign-on. Only
+	// [StartSSOSession] adds such a key.
+	Subject string `json:"subject,omitempty"`
 }
 
 // ID returns a short identifier that distinguishes keys with the same name.
@@ -86,6 +90,9 @@ func (RevokeOperatorKey) level() uint32 { return auditLevel }
 
 // level returns the format level that every node needs before the key can be stored.
 func (k OperatorKey) level() uint32 {
+	if k.isSession() {
+		return sso.Level
+	}
 	if k.Moderates != "" {
 		return moderatorsLevel
 	}
@@ -99,37 +106,44 @@ func (c AddOperatorKey) apply(t *Table) Result {
 	if _, ok := t.OperatorKey(c.Key.Hash); ok {
 		return Result{} // a retry
 	}
-	keys := slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Expired(c.Key.Created) })
+	keys := t.keysValidAt(c.Key.Created)
 	if c.Key.Parent != "" {
 		if !slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Hash == c.Key.Parent }) {
 			return refuse(RefusedConflict, "the operator key was revoked or has expired")
 		}
-		keys = evictOldestLink(keys, c.Key.Parent)
+		keys = evictOldest(keys, maxLinksPerKey, func(k OperatorKey) bool { return k.Parent == c.Key.Parent })
 	}
 	switch {
+	case c.Key.isSession():
+		return refuse(RefusedInvalid, "a session of single sign-on cannot be added as an operator key")
 	case !operatorName.MatchString(c.Key.Name):
 		return refuse(RefusedInvalid, "a key's name has 1 to 64 ASCII letters, digits and the characters ._@-, and begins with a letter or digit")
 	case c.Key.Parent == "" && slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Name == c.Key.Name }):
 		return refuse(RefusedConflict, "an operator key named %q exists: revoke it, or choose another name", c.Key.Name)
-	case len(keys) >= MaxOperatorKeys:
-		return refuse(RefusedLimit, "there are %d operator keys already: revoke one", len(keys))
+	case len(keys)-countSessions(keys) >= MaxOperatorKeys:
+		return refuse(RefusedLimit, "there are %d operator keys already: revoke one", MaxOperatorKeys)
 	}
 	t.rec.OperatorKeys = append(keys, c.Key)
 	return Result{}
 }
 
-// evictOldestLink drops the oldest link of parent, if parent already has maxLinksPerKey links.
-func evictOldestLink(keys []OperatorKey, parent string) []OperatorKey {
-	var links []int
+// keysValidAt returns a copy of the keys that have not expired at a time in Unix milliseconds.
+func (t *Table) keysValidAt(now int64) []OperatorKey {
+	return slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Expired(now) })
+}
+
+// evictOldest drops the oldest key that matches, if limit keys match already.
+func evictOldest(keys []OperatorKey, limit int, match func(OperatorKey) bool) []OperatorKey {
+	var found []int
 	for i := range keys {
-		if keys[i].Parent == parent {
-			links = append(links, i)
+		if match(keys[i]) {
+			found = append(found, i)
 		}
 	}
-	if len(links) < maxLinksPerKey {
+	if len(found) < limit {
 		return keys
 	}
-	return slices.Delete(keys, links[0], links[0]+1)
+	return slices.Delete(keys, found[0], found[0]+1)
 }
 
 func (c RevokeOperatorKey) apply(t *Table) Result { //nolint:unparam // it implements Command

@@ -29,7 +29,8 @@ const (
 	recordRoles     = 12 // there are moderators' keys
 	recordProviders = 13 // apps have the keys of their identity providers
 	recordErased    = 14 // apps have filters of their erased users
-	recordVersion   = recordErased
+	recordSSO       = 15 // the console has single sign-on
+	recordVersion   = recordSSO
 )
 
 // record is the whole state of the meta group, the raft group for the cluster's metadata, as stored in a snapshot. Its
@@ -57,6 +58,8 @@ type record struct {
 	RemovedEdges []wire.NodeID `json:"removed_edges,omitempty"` // sorted
 
 	OperatorKeys []OperatorKey `json:"operator_keys,omitempty"` // oldest first
+	SSO          *SSO          `json:"sso,omitempty"`
+	SSOVersion   uint64        `json:"sso_version,omitempty"` // the log index of the last change to SSO; 0 without it
 
 	ACME    ACMEAccount `json:"acme,omitzero"`
 	Domains []Domain    `json:"domains,omitempty"` // oldest first
@@ -109,6 +112,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // minVersion returns the oldest format version that can represent the record.
 func (r *record) minVersion() int {
+	if r.SSO != nil {
+		return recordSSO
+	}
 	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.Erased != nil }) {
 		return recordErased
 	}

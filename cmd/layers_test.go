@@ -111,6 +111,7 @@ var layers = map[string]int{
 	"internal/sessionname":                      0,
 	"internal/smallfile":                        3,
 	"internal/properties":                       1,
+	"internal/sso":                              3,
 	"internal/tagged":                           2,
 	"internal/tasks":                            1,
 	"internal/testsize":                         0,

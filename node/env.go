@@ -81,7 +81,7 @@ type Env struct {
 	warmUp func()         // builds the process's lookup tables; if nil, they are built on first use
 
 	bucketTransport http.RoundTripper // connects to the S3 store of Config.Files; nil means the real network
-	providerClient  oidc.Client       // fetches the keys of identity providers; nil means the real network
+	providerClient  oidc.FormClient   // reaches identity providers; nil means the real network
 }
 
 // Listeners holds callbacks through which an embedding program observes and extends the node.

@@ -71,6 +71,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Mail:        admin.NewMail(n.table, servers),
 		Erasure:     admin.NewErasure(n.eraseFunc(erasure.ByAdmin)),
 		Operators:   admin.NewOperatorKeys(n.meta, operator, wall),
+		SSO:         admin.NewSSOSettings(n.meta, n.providerClient(), wall),
 		Audit:       admin.NewAuditLog(n.auditLog()),
 		Retention:   admin.NewRetention(n.table, n.shardClient, wall),
 	}

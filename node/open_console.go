@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/web/console"
 )
 
-// consoleRoutes returns the routes for the static files of the web console. An edge node does not serve the console.
+// consoleRoutes returns the routes for the web console's files and its single sign-on. An edge node serves neither.
 func (n *Node) consoleRoutes() (routes []admin.Route) {
 	if n.cfg.isEdge() {
 		return nil
@@ -13,5 +13,5 @@ func (n *Node) consoleRoutes() (routes []admin.Route) {
 	for pattern, handle := range console.Handlers() {
 		routes = append(routes, admin.Route{Pattern: pattern, Access: admin.Anyone, Handle: handle})
 	}
-	return routes
+	return append(routes, admin.NewSSOSignIn(n.meta, n.providerClient(), n.audit, n.env.Wall, n.env.Logger).Routes()...)
 }

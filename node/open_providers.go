@@ -11,12 +11,16 @@ import (
 
 // newProviders returns the part that verifies the tokens of the apps' identity providers.
 func (n *Node) newProviders() *idp.Providers {
-	client := n.env.providerClient
-	if client == nil {
-		client = outbound.NewAsker(outbound.New(n.cfg.Webhooks...), oidc.MaxDocumentBytes, 1)
-	}
 	connected := func(id wire.NodeID) bool { return n.mux.Status(id).Connected }
-	return idp.New(idp.Options{Tables: n.tables, Meta: n.meta, Client: client, Call: n.mux.Call, Connected: connected, Logger: n.env.Logger})
+	return idp.New(idp.Options{Tables: n.tables, Meta: n.meta, Client: n.providerClient(), Call: n.mux.Call, Connected: connected, Logger: n.env.Logger})
+}
+
+// providerClient returns a client for identity providers. It reaches a private address only if the configuration names it.
+func (n *Node) providerClient() oidc.FormClient {
+	if n.env.providerClient != nil {
+		return n.env.providerClient
+	}
+	return outbound.NewAsker(outbound.New(n.cfg.Webhooks...), oidc.MaxDocumentBytes, 1)
 }
 
 func (n *Node) serveProviderKeys(ctx context.Context, app wire.AppID) string {

@@ -103,7 +103,7 @@ func TestAdminListsPageAlike(t *testing.T) {
 		"/v1/apps": "apps", "/v1/operator/keys": "keys", "/v1/audit": "entries",
 	}
 	reports := []string{ // each describes one thing, and its arrays are parts of that
-		"/v1/app/imported", "/v1/app/settings", "/v1/app/stats", "/v1/app/usage", "/v1/app/words", "/v1/node/usage",
+		"/v1/app/imported", "/v1/app/settings", "/v1/app/stats", "/v1/app/usage", "/v1/app/words", "/v1/node/usage", "/v1/operator/sso",
 		"/v1/cluster/acme", "/v1/cluster/activity", "/v1/cluster/backups", "/v1/cluster/settings", "/v1/cluster/status",
 	}
 	play(t, func(s *stage) {

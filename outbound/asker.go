@@ -11,6 +11,8 @@ import (
 	"time"
 )
 
+const jsonType = "application/json; charset=utf-8"
+
 // Asker is an HTTP client for calls to external servers. It follows no redirects, and limits the size of responses.
 type Asker struct {
 	client   http.Client
@@ -31,11 +33,19 @@ func NewAsker(dialer *Dialer, maxBytes int64, maxIdle int) *Asker {
 // Post sends a JSON body, and returns the response's status and body. ctx bounds the whole exchange. Errors omit the
 // URL, which may contain a secret.
 func (a *Asker) Post(ctx context.Context, to string, header http.Header, body []byte) (status int, response []byte, err error) {
+	header.Set("Content-Type", jsonType)
 	return a.do(ctx, http.MethodPost, to, header, body)
+}
+
+// PostForm is like [Asker.Post], but sends a form.
+func (a *Asker) PostForm(ctx context.Context, to string, header http.Header, form url.Values) (status int, response []byte, err error) {
+	header.Set("Content-Type", "application/x-www-form-urlencoded")
+	return a.do(ctx, http.MethodPost, to, header, []byte(form.Encode()))
 }
 
 // Get is like [Asker.Post], but sends a GET request without a body.
 func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status int, response []byte, err error) {
+	header.Set("Content-Type", jsonType)
 	return a.do(ctx, http.MethodGet, to, header, nil)
 }
 
@@ -45,7 +55,6 @@ func (a *Asker) do(ctx context.Context, method, to string, header http.Header, b
 		return 0, nil, errors.New("its address is no URL")
 	}
 	r.Header = header
-	r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	got, err := a.client.Do(r)
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = failed.Err

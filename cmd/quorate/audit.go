@@ -22,7 +22,7 @@ const auditPageSize = 1000
 type auditCmd struct {
 	requestFlags
 
-	Actor   string `help:"Only entries of this key, by its name or id." placeholder:"NAME"`
+	Actor   string `help:"Only entries of this key, by its name or id, or of this person, by their name or subject." placeholder:"NAME"`
 	InApp   string `help:"Only entries of this app. Default: all apps and the cluster." placeholder:"ID"`
 	Action  string `help:"Only actions that contain this text, such as ban or history." placeholder:"TEXT"`
 	Target  string `help:"Only targets that contain this text, such as the id of a user or conversation." placeholder:"TEXT"`

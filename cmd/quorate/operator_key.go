@@ -16,6 +16,7 @@ const operatorKeysPath = "/v1/operator/keys"
 
 type operatorCmd struct {
 	Key operatorKeyCmd `cmd:"" help:"Create, list and revoke operator keys."`
+	SSO operatorSSOCmd `cmd:"" name:"sso" help:"Set up single sign-on for the console."`
 }
 
 type operatorKeyCmd struct {
@@ -96,7 +97,7 @@ type operatorKeyListCmd struct {
 
 // Help returns the extended text for --help.
 func (operatorKeyListCmd) Help() string {
-	return `Keys whose names begin with "console-" belong to sign-in links. Expired keys are not listed.`
+	return `Keys whose names begin with "console-" belong to sign-in links, and those with "sso:" are sessions of single sign-on. Expired keys are not listed.`
 }
 
 // Run lists the keys.

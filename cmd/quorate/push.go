@@ -57,8 +57,8 @@ func (c *pushSetCmd) Run(ctx context.Context, e *env) error {
 	return c.requestPushServices(ctx, e, nodeRequest{method: http.MethodPut, path: "/v1/app/push/" + c.Name, body: credentials}, c.JSON)
 }
 
-// readJSON reads and validates a JSON file. The path "-" means stdin.
-func (e *env) readJSON(path string) (json.RawMessage, error) {
+// readCredentials reads a small text file. The path "-" means stdin.
+func (e *env) readCredentials(path string) ([]byte, error) {
 	from := e.stdin
 	if path != "-" {
 		f, err := os.Open(path)
@@ -74,6 +74,15 @@ func (e *env) readJSON(path string) (json.RawMessage, error) {
 	}
 	if len(text) > maxCredentials {
 		return nil, misused("%s is larger than %d KiB", path, maxCredentials>>10)
+	}
+	return text, nil
+}
+
+// readJSON reads and validates a JSON file. The path "-" means stdin.
+func (e *env) readJSON(path string) (json.RawMessage, error) {
+	text, err := e.readCredentials(path)
+	if err != nil {
+		return nil, err
 	}
 	if text, err = jsontext.Clean(text); err != nil {
 		return nil, misused("%s is not valid JSON: %v", path, err)

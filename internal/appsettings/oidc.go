@@ -1,9 +1,6 @@
 package appsettings
 
 import (
-	"errors"
-	"strings"
-
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/oidc"
 )
@@ -32,7 +29,7 @@ func (s *OIDCSettings) all() []setting {
 			Name: prefix + "issuer", Default: "none", Values: "none, or a URL such as https://login.example.com",
 			Help: "The identity provider whose RS256 and ES256 tokens sign users in, exactly as in their claim iss. It needs oidc.audience. " +
 				"A change to any oidc setting ends the sessions that began with such a token.",
-		}, &s.Issuer, checkIssuer),
+		}, &s.Issuer, oidc.CheckIssuer),
 		checked(Setting{
 			Name: prefix + "audience", Default: "none", Values: anyText,
 			Help: "The value that the provider's tokens must have in their claim aud. Separate alternatives with spaces.",
@@ -46,11 +43,4 @@ func (s *OIDCSettings) all() []setting {
 			Help: "The claim of the provider's tokens that holds the user's id. Users must not be able to choose its value.",
 		}, &s.UserClaim, acceptAny),
 	}
-}
-
-func checkIssuer(text string) error {
-	if strings.Contains(text, "?") || strings.Contains(text, "/.well-known/") {
-		return errors.New(`must be the value of the tokens' claim "iss", without a query or /.well-known`)
-	}
-	return oidc.CheckURL(text)
 }

@@ -64,8 +64,7 @@ func (c *Cache) Verify(ctx context.Context, text string, want Expected, now time
 	if verified() {
 		return token, nil
 	}
-	// Others share the update, so a caller who gives up must not cancel it.
-	err = c.update(ctx, verified, func() error { return c.updateStore(context.WithoutCancel(ctx)) })
+	err = c.updateShared(ctx, verified)
 	switch {
 	case verified():
 		return token, nil
@@ -79,6 +78,11 @@ func (c *Cache) Verify(ctx context.Context, text string, want Expected, now time
 // Refresh returns the result of an update that began after the call.
 func (c *Cache) Refresh(ctx context.Context) error {
 	return c.update(ctx, func() bool { return false }, func() error { return c.updateStore(ctx) })
+}
+
+// updateShared updates the keys for a request. Others share the update, so a caller who gives up must not cancel it.
+func (c *Cache) updateShared(ctx context.Context, unneeded func() bool) error {
+	return c.update(ctx, unneeded, func() error { return c.updateStore(context.WithoutCancel(ctx)) })
 }
 
 // update waits for its turn and calls run, unless an update has begun since, or unneeded returns true.

@@ -1,6 +1,7 @@
 // Package oidc verifies the tokens of an OpenID Connect provider. It finds the provider's keys ([Provider]), decides
-// when to fetch them again ([Cache]), and checks a token's signature and claims ([Cache.Verify]). It knows nothing of
-// apps or sessions: the caller supplies the HTTP client, and stores the keys.
+// when to fetch them again ([Cache]), and checks a token's signature and claims ([Cache.Verify]). A [RelyingParty] also
+// gets such a token, by sending a browser to the provider. The package knows nothing of apps or sessions: the caller
+// supplies the HTTP client, and stores the keys.
 //
 // Invariants: only RS256 and ES256 are accepted, and only with a public key of the matching type. A token never chooses
 // an address to fetch or brings its own key: the headers jku, x5u, x5c and jwk are ignored.
@@ -8,7 +9,6 @@ package oidc
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -42,9 +42,11 @@ func (p Provider) FetchKeys(ctx context.Context, client Client) (keys Keys, err 
 	defer cancel()
 	address := p.JWKSURL
 	if address == "" {
-		if address, err = p.discover(ctx, client); err != nil {
+		d, err := discover(ctx, client, p.Issuer)
+		if err != nil {
 			return nil, err
 		}
+		address = d.JWKSURL
 	}
 	body, err := get(ctx, client, address)
 	if err == nil {
@@ -54,28 +56,6 @@ func (p Provider) FetchKeys(ctx context.Context, client Client) (keys Keys, err 
 		return nil, fmt.Errorf("fetch the keys at %.200s: %w", address, err)
 	}
 	return keys, nil
-}
-
-// discover returns the URL of the provider's keys.
-func (p Provider) discover(ctx context.Context, client Client) (string, error) {
-	address := strings.TrimSuffix(p.Issuer, "/") + "/.well-known/openid-configuration"
-	body, err := get(ctx, client, address)
-	if err != nil {
-		return "", fmt.Errorf("fetch %s: %w", address, err)
-	}
-	var document struct {
-		Issuer  string `json:"issuer"`
-		JWKSURL string `json:"jwks_uri"`
-	}
-	switch {
-	case json.Unmarshal(body, &document) != nil || document.Issuer == "":
-		return "", fmt.Errorf("%s is not an OpenID discovery document", address)
-	case document.Issuer != p.Issuer:
-		return "", fmt.Errorf("the provider's issuer is %.200q, not %q: they must match exactly", document.Issuer, p.Issuer)
-	case CheckURL(document.JWKSURL) != nil, strings.HasPrefix(p.Issuer, "https:") && !strings.HasPrefix(document.JWKSURL, "https:"):
-		return "", fmt.Errorf("the jwks_uri in %s is %.200q, which is not an https URL", address, document.JWKSURL)
-	}
-	return document.JWKSURL, nil
 }
 
 func get(ctx context.Context, client Client, address string) ([]byte, error) {
@@ -97,6 +77,14 @@ func CheckURL(text string) error {
 		return errors.New("must begin with https://, unless its host is a private address or a name without a dot")
 	}
 	return nil
+}
+
+// CheckIssuer is like [CheckURL], and also refuses the usual mistakes in an issuer.
+func CheckIssuer(text string) error {
+	if strings.Contains(text, "?") || strings.Contains(text, "/.well-known/") {
+		return errors.New(`must be the value of the tokens' claim "iss", without a query or /.well-known`)
+	}
+	return CheckURL(text)
 }
 
 func isLocal(host string) bool {

@@ -61,3 +61,6 @@ const ChatHeld Tag = 67
 
 // ConversationLastMessage is format.Conversation.LastMessage, in commands and rows. Format level 23.
 const ConversationLastMessage Tag = 68
+
+// AuditSubject is state.AuditRequest.Subject, for single sign-on. Format level 23.
+const AuditSubject Tag = 80

@@ -11,10 +11,11 @@ import (
 // SettingSchedule is the cluster setting that holds the backup schedule as JSON.
 const SettingSchedule = "backup.schedule"
 
-// Admin holds the operators' keys and the backup schedule. An ordinary restore ignores both. They are restored only
-// when a whole cluster is rebuilt with [Archive.Recover].
+// Admin holds the operators' keys, their single sign-on and the backup schedule. An ordinary restore ignores them. They
+// are restored only when a whole cluster is rebuilt with [Archive.Recover].
 type Admin struct {
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"`
+	SSO          *cluster.SSO          `json:"sso,omitempty"`
 	Schedule     string                `json:"schedule,omitempty"` // the value of [SettingSchedule]
 }
 
@@ -32,6 +33,7 @@ func CatalogOf(t *cluster.Table) Catalog {
 		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: savedApps(t), Meta: cluster.AppStateOf(t),
 		Admin: &Admin{OperatorKeys: keys, Schedule: t.Setting(SettingSchedule)},
 	}
+	c.Admin.SSO, _ = t.SSO()
 	for _, n := range t.Nodes() {
 		if store, _ := t.Store(n.ID); store.ID != "" {
 			c.Disks = append(c.Disks, fmt.Sprintf("%.6x", sha256.Sum256([]byte(store.ID))))

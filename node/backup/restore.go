@@ -40,6 +40,7 @@ type Step struct {
 	Empty bool `json:"empty,omitempty"`
 
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
+	SSO          *cluster.SSO          `json:"sso,omitempty"`           // for StepOperatorKeys
 	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
 }
 

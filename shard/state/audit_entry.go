@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -50,6 +51,7 @@ type AuditRequest struct {
 	Action                  string
 	Target                  string // NAME=VALUE pairs, separated by spaces
 	Remote, Node            string
+	Subject                 string // the identity provider's id for an actor who uses single sign-on
 }
 
 // AuditOutcome counts the requests of an entry. Its numbers only grow.
@@ -77,7 +79,8 @@ func (o *AuditOutcome) merge(newer *AuditOutcome) {
 
 // Append appends the entry's encoding, which commands, rows and files all use.
 func (e *AuditEntry) Append(b []byte) []byte {
-	b = bin.AppendBool(append(b, 1, byte(e.Class)), e.Read)
+	b = tagged.Append(append(b, 1, byte(e.Class)), tagged.AuditSubject, e.Subject, bin.AppendString)
+	b = bin.AppendBool(b, e.Read)
 	for _, n := range []uint64{uint64(e.ID.Time), e.ID.Serial, e.Count, e.OK, e.Refused, e.Failed, uint64(e.Last)} {
 		b = bin.AppendUvarint(b, n)
 	}
@@ -90,7 +93,7 @@ func (e *AuditEntry) Append(b []byte) []byte {
 // ReadAuditEntry reads what [AuditEntry.Append] wrote.
 func ReadAuditEntry(in *bin.Reader) (e AuditEntry) {
 	kernel.CheckVersion(in, 1)
-	e.Class, e.Read = AuditClass(in.Byte()), in.Bool()
+	e.Class, e.Subject, e.Read = AuditClass(in.Byte()), tagged.Read(in, tagged.AuditSubject, (*bin.Reader).String), in.Bool()
 	e.ID = AuditID{Time: int64(in.Uvarint()), Serial: in.Uvarint()}
 	e.Count, e.OK, e.Refused, e.Failed, e.Last = in.Uvarint(), in.Uvarint(), in.Uvarint(), in.Uvarint(), int64(in.Uvarint())
 	e.Actor, e.ActorKind, e.KeyID, e.App = in.String(), in.String(), in.String(), wire.AppID(in.String())

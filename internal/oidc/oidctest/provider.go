@@ -82,20 +82,22 @@ func Unsigned(header, claims Object) string {
 	return encode(must(json.Marshal(header))) + "." + encode(must(json.Marshal(claims)))
 }
 
-// Provider serves a discovery document and keys. It implements oidc.Client.
+// Provider serves a discovery document, keys, and the code flow. It implements oidc.FormClient.
 type Provider struct {
 	Down     atomic.Bool
 	Requests atomic.Int64 // all, also while it is down
 
 	documents sync.Map // by URL
+	grants    sync.Map // by code or access token
 }
 
 // NewProvider returns a provider that publishes the keys.
 func NewProvider(keys ...*Key) *Provider {
 	p := &Provider{}
 	p.Serve(Issuer+".well-known/openid-configuration", Object{
-		"issuer": Issuer, "jwks_uri": JWKSURL, "authorization_endpoint": Issuer + "authorize", "response_types_supported": []string{"code"},
-		"subject_types_supported": []string{"public"}, "id_token_signing_alg_values_supported": []string{"RS256", "ES256"},
+		"issuer": Issuer, "jwks_uri": JWKSURL, "authorization_endpoint": Issuer + "authorize", "token_endpoint": tokenURL, "userinfo_endpoint": userInfoURL,
+		"response_types_supported": []string{"code"},
+		"subject_types_supported":  []string{"public"}, "id_token_signing_alg_values_supported": []string{"RS256", "ES256"},
 	})
 	p.Publish(keys...)
 	return p
@@ -114,9 +116,12 @@ func (p *Provider) Publish(keys ...*Key) {
 func (p *Provider) Serve(url string, document any) { p.documents.Store(url, document) }
 
 // Get answers after 50 ms.
-func (p *Provider) Get(_ context.Context, url string, _ http.Header) (status int, body []byte, err error) {
+func (p *Provider) Get(_ context.Context, url string, header http.Header) (status int, body []byte, err error) {
 	p.Requests.Add(1)
 	document, ok := p.documents.Load(url)
+	if url == userInfoURL {
+		document, ok = p.grants.Load(header.Get("Authorization"))
+	}
 	time.Sleep(50 * time.Millisecond)
 	switch {
 	case p.Down.Load():

@@ -56,7 +56,7 @@ func (h *AuditLog) list(rw http.ResponseWriter, r *http.Request) {
 
 func toAPIEntry(e *state.AuditEntry) adminapi.AuditEntry {
 	shown := adminapi.AuditEntry{
-		ID: formatAuditID(e.ID), Time: time.UnixMilli(e.ID.Time).UTC(), Actor: e.Actor, ActorKind: e.ActorKind, KeyID: e.KeyID, App: e.App,
+		ID: formatAuditID(e.ID), Time: time.UnixMilli(e.ID.Time).UTC(), Actor: e.Actor, ActorKind: e.ActorKind, Subject: e.Subject, KeyID: e.KeyID, App: e.App,
 		Kind: audit.KindOf(e), Action: e.Action, Target: e.Target, Remote: e.Remote, Node: e.Node,
 		Outcome: audit.Outcomes(e)[0], Status: e.Status, Count: e.Count, Refused: e.Refused, Failed: e.Failed,
 	}

@@ -38,7 +38,7 @@ func NewOperatorKeys(meta *cluster.Meta, operator func() wire.AppID, wall clock.
 }
 
 func toAPIOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
-	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy, Moderates: k.Moderates}
+	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy, Moderates: k.Moderates, Subject: k.Subject}
 	if k.Expires != 0 {
 		shown.Expires = time.UnixMilli(k.Expires).UTC()
 	}
@@ -127,19 +127,25 @@ func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected stri
 
 // add generates a secret for the key, stores the key, and responds with the key and its secret.
 func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.OperatorKey) {
-	secret := operatorkey.New()
-	key.Hash, key.CreatedBy = operatorkey.Hash(secret), audit.ActorOf(r.Context()).Name
-	if key.Moderates != "" {
-		key.Hash = operatorkey.ModeratorHash(secret)
-	}
-	if proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
-		shown := toAPIOperatorKey(key)
-		shown.Key = secret
+	key.CreatedBy = audit.ActorOf(r.Context()).Name
+	if key, shown := withSecret(key); proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
 		httpjson.Write(rw, http.StatusOK, shown)
 	}
 }
 
-// revoke removes a key, which ends the sessions that signed in with it. It responds with the remaining keys.
+// withSecret generates a secret. It returns the key with the secret's hash, and the response that reveals the secret.
+func withSecret(key cluster.OperatorKey) (cluster.OperatorKey, adminapi.OperatorKey) {
+	secret := operatorkey.New()
+	if key.Hash = operatorkey.Hash(secret); key.Moderates != "" {
+		key.Hash = operatorkey.ModeratorHash(secret)
+	}
+	shown := toAPIOperatorKey(key)
+	shown.Key = secret
+	return key, shown
+}
+
+// revoke removes the keys with a name, which ends the sessions that signed in with them. Only a person who uses single
+// sign-on can have several. It responds with the remaining keys.
 func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
@@ -147,11 +153,17 @@ func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 		unavailable(rw, err)
 		return
 	}
-	keys := h.meta.Table().OperatorKeys()
-	i := slices.IndexFunc(keys, func(k cluster.OperatorKey) bool { return k.Name == r.PathValue("name") && k.Parent == "" })
-	if i < 0 {
+	keys := slices.DeleteFunc(slices.Clone(h.meta.Table().OperatorKeys()), func(k cluster.OperatorKey) bool {
+		return k.Name != r.PathValue("name") || k.Parent != ""
+	})
+	if len(keys) == 0 {
 		httpjson.Error(rw, http.StatusNotFound, errors.New(`no operator key has this name: "quorate operator key list" shows the names`))
-	} else if proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: keys[i].Hash}) {
-		h.list(rw, r)
+		return
 	}
+	for _, k := range keys {
+		if !proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: k.Hash}) {
+			return
+		}
+	}
+	h.list(rw, r)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/internal/carotation"
 	"github.com/quorate/quorate/internal/importer/loader"
+	"github.com/quorate/quorate/internal/sso"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 )
@@ -83,6 +84,7 @@ type Handlers struct {
 	Erasure     *Erasure
 	Retention   *Retention
 	Operators   *OperatorKeys
+	SSO         *SSOSettings
 	Audit       *AuditLog
 }
 
@@ -133,6 +135,9 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
 		{Pattern: "POST /v1/operator/links", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Describe: fields("read_only"), Handle: h.Operators.createLink},
 		{Pattern: "POST /v1/operator/sign-out", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Handle: h.Operators.signOut},
+		{Pattern: "GET " + sso.Path, Access: Operator, Effect: audit.Reads, Handle: h.SSO.get},
+		{Pattern: "PUT " + sso.Path, Access: Operator, Describe: describeSSO, Handle: h.SSO.set},
+		{Pattern: "DELETE " + sso.Path, Access: Operator, Handle: h.SSO.remove},
 		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
 
 		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.get},

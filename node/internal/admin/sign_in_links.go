@@ -48,7 +48,7 @@ func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	h.add(rw, r, link)
 }
 
-// signOut revokes the caller's key if it belongs to a sign-in link.
+// signOut revokes the caller's key if it belongs to a sign-in link, or to a session of single sign-on.
 func (h *OperatorKeys) signOut(rw http.ResponseWriter, r *http.Request) {
 	key, _ := h.callerKey(r)
 	if !key.Link || proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: key.Hash}) {

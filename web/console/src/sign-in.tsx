@@ -8,12 +8,20 @@ import {
   type Identity,
 } from "./session.js";
 import { Shell } from "./shell.js";
+import {
+  continueSso,
+  forgetPerson,
+  ssoUrl,
+  startSso,
+} from "./single-sign-on.js";
 import { Field, Form } from "./ui/form.js";
 import { Loaded, Notice } from "./ui/notice.js";
 
 const storageName = "quorate.operator-key";
 /** Set while the key is from a link, which the browser's history may keep. */
 const linkedName = "quorate.linked";
+/** Set while the key is a session of single sign-on. */
+const ssoName = "quorate.sso";
 const signOutMillis = 5000;
 
 /** Returns this tab's key. One in a sign-in link is taken out of the address bar. */
@@ -22,12 +30,13 @@ function currentKey(): string {
   if (linked) {
     sessionStorage.setItem(storageName, linked);
     sessionStorage.setItem(linkedName, "yes");
+    sessionStorage.removeItem(ssoName);
     history.replaceState(null, "", "#/overview");
   }
   return sessionStorage.getItem(storageName) ?? "";
 }
 
-/** Revokes the key if it was made for a link. Returns a warning if a link may still sign in, and otherwise "". */
+/** Revokes the key if it was made for a link or by single sign-on. Returns a warning if a link may still sign in, and otherwise "". */
 async function endLink(api: Api): Promise<string> {
   const linked = sessionStorage.getItem(linkedName);
   try {
@@ -48,22 +57,46 @@ async function endLink(api: Api): Promise<string> {
   }
 }
 
+const ssoFailure = (error: Error) => `Single sign-on failed: ${error.message}.`;
+
 /** Shows the console to an operator with a valid key, and otherwise the sign-in form. */
 export function SignInGate() {
   const [key, setKey] = useState(currentKey);
+  const [pending, setPending] = useState(() => continueSso(key !== ""));
   const [reason, setReason] = useState("");
   const api = useMemo(() => new Api(key), [key]);
+  const signIn = useCallback((secret: string) => {
+    sessionStorage.setItem(storageName, secret);
+    setKey(secret);
+  }, []);
   const signOut = useCallback((why: string) => {
-    sessionStorage.removeItem(storageName);
-    sessionStorage.removeItem(linkedName);
+    for (const name of [storageName, linkedName, ssoName])
+      sessionStorage.removeItem(name);
     setKey("");
     setReason(why);
   }, []);
   useEffect(() => {
-    const changed = () => setKey(currentKey());
+    const changed = () => {
+      const current = currentKey();
+      setKey(current);
+      const next = continueSso(current !== "");
+      if (next) setPending(next);
+    };
     addEventListener("hashchange", changed);
     return () => removeEventListener("hashchange", changed);
   }, []);
+  useEffect(() => {
+    void pending
+      ?.then(
+        (session) => {
+          if (!session) return;
+          sessionStorage.setItem(ssoName, "yes");
+          signIn(session);
+        },
+        (error: Error) => setReason(ssoFailure(error)),
+      )
+      .finally(() => setPending(undefined));
+  }, [pending, signIn]);
 
   if (key)
     return (
@@ -71,22 +104,62 @@ export function SignInGate() {
         <SignedIn key={key} signOut={signOut} />
       </ApiContext>
     );
+  return (
+    <SignInForm
+      reason={reason}
+      waiting={pending !== undefined}
+      withSso={(url) => {
+        setReason("");
+        setPending(startSso(url).then(() => ""));
+      }}
+      withKey={(typed) =>
+        /^qop_[\w-]+$/.test(typed)
+          ? signIn(typed)
+          : setReason("That is not an operator key. Those begin with qop_.")
+      }
+    />
+  );
+}
 
-  const signIn = (typed: string) => {
-    if (!/^qop_[\w-]+$/.test(typed))
-      return setReason("That is not an operator key. Those begin with qop_.");
-    sessionStorage.setItem(storageName, typed);
-    setKey(typed);
-  };
+function SignInForm({
+  reason,
+  waiting,
+  withSso,
+  withKey,
+}: {
+  reason: string;
+  /** Single sign-on is under way. */
+  waiting: boolean;
+  withSso: (url: string) => void;
+  withKey: (key: string) => void;
+}) {
+  const [url, setUrl] = useState("");
+  useEffect(() => {
+    // A node that is not upgraded yet lacks the route. Keys work without it.
+    ssoUrl().then(setUrl, () => setUrl(""));
+  }, []);
   return (
     <main className="sign-in">
       <Form
         className="card padded"
-        submit={(values) => signIn(values("key").trim())}
+        submit={(values) => withKey(values("key").trim())}
       >
         <img src="icon.svg" alt="" width="44" height="44" />
         <h1>Quorate console</h1>
         {reason && <Notice tone="bad">{reason}</Notice>}
+        {url && (
+          <>
+            <button
+              type="button"
+              className="primary"
+              disabled={waiting}
+              onClick={() => withSso(url)}
+            >
+              {waiting ? "Signing in…" : "Sign in with single sign-on"}
+            </button>
+            <p className="divider muted">or</p>
+          </>
+        )}
         <Field
           label="Operator key"
           name="key"
@@ -95,7 +168,7 @@ export function SignInGate() {
           required
           autoFocus
         />
-        <button className="primary">Sign in</button>
+        <button className={url ? undefined : "primary"}>Sign in</button>
         <p className="muted">
           No key? <code>quorate console</code> prints a link that signs you in.
         </p>
@@ -109,7 +182,12 @@ function SignedIn({ signOut }: { signOut: (reason: string) => void }) {
   const me = useQuery<Identity>("/v1/whoami", { every: 3000 });
   const refused = me.error?.status === 401;
   useEffect(() => {
-    if (refused) signOut("This key is wrong, revoked or expired.");
+    if (refused)
+      signOut(
+        sessionStorage.getItem(ssoName)
+          ? "Your session has ended. Sign in again."
+          : "This key is wrong, revoked or expired.",
+      );
   }, [refused, signOut]);
   if (!me.data)
     return (
@@ -121,7 +199,10 @@ function SignedIn({ signOut }: { signOut: (reason: string) => void }) {
     <IdentityContext value={me.data}>
       <Shell
         outage={me.error}
-        signOut={() => void endLink(api).then(signOut)}
+        signOut={() => {
+          forgetPerson();
+          void endLink(api).then(signOut);
+        }}
       />
     </IdentityContext>
   );

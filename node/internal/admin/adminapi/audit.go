@@ -12,6 +12,7 @@ type AuditEntry struct {
 	Time      time.Time  `json:"time"`
 	Actor     string     `json:"actor"`
 	ActorKind string     `json:"actor_kind"`
+	Subject   string     `json:"subject,omitempty"`
 	KeyID     string     `json:"key_id,omitempty"`
 	App       wire.AppID `json:"app,omitempty"`
 	Kind      string     `json:"kind"`

@@ -17,6 +17,7 @@ type OperatorKey struct {
 	Key       string    `json:"key,omitempty"` // only in the response that creates it
 
 	Moderates wire.AppID `json:"moderates,omitempty"` // the app of a moderator's key
+	Subject   string     `json:"subject,omitempty"`   // the provider's id for the person, in a session of single sign-on
 }
 
 // OperatorKeys lists the valid operator keys, oldest first.

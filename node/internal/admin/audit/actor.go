@@ -9,10 +9,10 @@ import (
 
 // The kinds of actors.
 const (
-	Operator = "operator" // a named operator key
+	Operator = "operator" // a named operator key, or a session of single sign-on
 	Master   = "master"   // an app's master key
 	Token    = "token"    // the CLI, with a user's access token
-	Unknown  = "unknown"  // a key that was not accepted
+	Unknown  = "unknown"  // a key that was not accepted, or a person without a role
 )
 
 // Actor identifies the caller of a request.
@@ -23,11 +23,13 @@ type Actor struct {
 	ReadOnly bool
 	// Moderates is the app that a moderator's key is limited to. It is empty for other keys.
 	Moderates wire.AppID
+	// Subject is the identity provider's id for a person who uses single sign-on. Unlike their name, it never changes.
+	Subject string
 }
 
 // OperatorActor returns the actor for an operator key.
 func OperatorActor(k cluster.OperatorKey) Actor {
-	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly, Moderates: k.Moderates}
+	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly, Moderates: k.Moderates, Subject: k.Subject}
 }
 
 // MasterActor returns the actor for a master key. The actor's name is "master key". No operator key can have that name,

@@ -55,7 +55,7 @@ func (w *window) add(e *Entry) {
 // more group.
 func groupOf(q state.AuditRequest) state.AuditRequest {
 	if q.ActorKind == Unknown {
-		return state.AuditRequest{Actor: q.Actor, ActorKind: Unknown, Action: wildcard, Remote: wildcard, Node: q.Node}
+		return state.AuditRequest{Actor: q.Actor, Subject: q.Subject, ActorKind: Unknown, Action: wildcard, Remote: wildcard, Node: q.Node}
 	}
 	q.Target = wildcard
 	return q

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/sso"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -27,7 +28,7 @@ type Query struct {
 	state.AuditRange
 
 	App     wire.AppID
-	Actor   string // a name or a key id
+	Actor   string // a name, with or without the prefix of single sign-on; a key id; or a subject
 	Action  string // a substring of the action
 	Target  string // a substring of the target, or the id of an erased user
 	Kind    string
@@ -61,7 +62,7 @@ func (q *Query) matcher() func(*state.AuditEntry) bool {
 	targets := []string{q.Target, escape(q.Target), Pseudonym(strings.TrimPrefix(q.Target, "user="))}
 	return func(e *state.AuditEntry) bool {
 		return (q.App == "" || q.App == e.App) &&
-			slices.Contains([]string{"", e.Actor, e.KeyID}, q.Actor) &&
+			slices.Contains([]string{"", e.Actor, strings.TrimPrefix(e.Actor, sso.NamePrefix), e.KeyID, e.Subject}, q.Actor) &&
 			strings.Contains(e.Action, q.Action) &&
 			slices.ContainsFunc(targets, func(part string) bool { return strings.Contains(e.Target, part) }) &&
 			(q.Kind == "" || q.Kind == KindOf(e)) &&

@@ -225,7 +225,7 @@ func (r *Recorder) queueLocked(e *Entry) {
 // log writes an entry to the node's logger, as a last resort when the entry cannot be stored.
 func (r *Recorder) log(q *state.AuditRequest, reason string) {
 	r.opts.Logger.Info("audit entry is not stored", "reason", reason,
-		"actor", q.Actor, "key_id", q.KeyID, "app", q.App, "action", q.Action, "target", q.Target, "remote", q.Remote)
+		"actor", q.Actor, "subject", q.Subject, "key_id", q.KeyID, "app", q.App, "action", q.Action, "target", q.Target, "remote", q.Remote)
 }
 
 func signal(c chan<- struct{}) {

@@ -88,6 +88,6 @@ func (q *Request) toEntry(self wire.NodeID) state.AuditRequest {
 	}
 	return state.AuditRequest{
 		Actor: q.Actor.Name, ActorKind: q.Actor.Kind, KeyID: q.Actor.KeyID, App: q.App, Read: q.Effect != Changes && q.Effect != ChangesOwnKey,
-		Action: q.Action, Target: string(q.Target), Remote: truncate.UTF8(host, maxValueBytes), Node: string(self),
+		Action: q.Action, Target: string(q.Target), Remote: truncate.UTF8(host, maxValueBytes), Node: string(self), Subject: q.Actor.Subject,
 	}
 }

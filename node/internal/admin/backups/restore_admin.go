@@ -13,13 +13,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// restoreAdmin restores the operator keys and the audit log entries that the restore step s carries.
+// restoreAdmin restores the operator keys, single sign-on and audit log entries that the restore step s carries.
 func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *backup.Step) error {
 	if err := r.refuseClusterInUse(ctx, table); err != nil && !mutant.On(mutant.AuditRestoredInUse) {
 		return err
 	}
 	for _, key := range s.OperatorKeys {
 		if err := propose.Meta(ctx, r.meta, cluster.AddOperatorKey{Key: key}); err != nil {
+			return err
+		}
+	}
+	if s.SSO != nil {
+		if err := propose.Meta(ctx, r.meta, cluster.SetSSO{SSO: s.SSO}); err != nil {
 			return err
 		}
 	}

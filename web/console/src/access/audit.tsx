@@ -19,6 +19,7 @@ interface Entry {
   time: string;
   actor: string;
   actor_kind: string;
+  subject?: string;
   key_id?: string;
   app?: string;
   action: string;
@@ -105,6 +106,11 @@ export function Audit() {
                       <small>
                         {e.actor_kind} {e.key_id}
                       </small>
+                      {e.subject && (
+                        <small>
+                          subject <span className="id">{e.subject}</span>
+                        </small>
+                      )}
                     </>
                   ),
                   What: (e) => (

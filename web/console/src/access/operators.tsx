@@ -13,6 +13,8 @@ interface Key {
   name: string;
   read_only?: boolean;
   moderates?: string;
+  /** Set for a session of single sign-on. */
+  subject?: string;
   created: string;
   created_by: string;
   expires?: string;
@@ -118,7 +120,9 @@ export function Operators() {
                   <p>
                     {k.name === me.name
                       ? "This is your own key. You are signed out at once."
-                      : "Whoever uses it is signed out at once."}
+                      : k.subject
+                        ? "All of this person’s sessions end. They can sign in again while the identity provider lets them."
+                        : "Whoever uses it is signed out at once."}
                   </p>
                 </Action>
               ),

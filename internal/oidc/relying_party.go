@@ -1,0 +1,272 @@
+package oidc
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+// metadataTTL is how long a [RelyingParty] uses a provider's endpoints and keys. Unlike the tokens of an app's users,
+// a sign-in needs the provider anyway, so nothing is gained by keeping them through an outage.
+const metadataTTL = time.Minute
+
+// subjectPattern is the form of the claim sub that OpenID Connect Core requires.
+var subjectPattern = regexp.MustCompile(`^[ -~]{1,255}$`)
+
+// FormClient is a [Client] that also posts forms. An outbound.Asker implements it.
+type FormClient interface {
+	Client
+	PostForm(ctx context.Context, address string, header http.Header, form url.Values) (status int, body []byte, err error)
+}
+
+// Registration is what a provider knows about a program that signs people in.
+type Registration struct {
+	Issuer, ClientID string
+	ClientSecret     string // empty for a public client
+	RedirectURL      string
+}
+
+// RelyingParty signs people in with the authorization code flow and PKCE.
+//
+// It keeps nothing between [RelyingParty.Start] and [RelyingParty.Finish], so they may run on different servers. The
+// browser keeps the [Attempt]. It must compare the state that the provider sends back, and then present the verifier.
+// The nonce is derived from the verifier. So a stolen code is useless without the browser that asked for it, even at a
+// provider that ignores PKCE.
+type RelyingParty struct {
+	registration Registration
+	store        *metadataStore
+	cache        *Cache
+}
+
+// Attempt is a sign-in that has started.
+type Attempt struct {
+	URL      string `json:"url"` // where the browser goes
+	State    string `json:"state"`
+	Verifier string `json:"verifier"`
+}
+
+// NewRelyingParty returns a relying party that fetches nothing until it is used.
+func NewRelyingParty(r Registration, client FormClient) *RelyingParty {
+	store := &metadataStore{issuer: r.Issuer, client: client}
+	return &RelyingParty{registration: r, store: store, cache: NewCache(store, FetchInterval)}
+}
+
+// Start begins a sign-in. Without scopes, it asks for the name, email address and groups, as far as the provider offers
+// them. With reauthenticate, the provider ignores its own session, so that somebody else can sign in.
+func (p *RelyingParty) Start(ctx context.Context, scopes []string, reauthenticate bool) (Attempt, error) {
+	m, err := p.metadata(ctx)
+	if err != nil {
+		return Attempt{}, err
+	}
+	to, err := url.Parse(m.AuthorizationURL)
+	if err != nil {
+		return Attempt{}, err
+	}
+	if len(scopes) == 0 {
+		scopes = slices.DeleteFunc([]string{"profile", "email", "groups"}, func(s string) bool {
+			return !slices.Contains(m.Scopes, s) && (m.Scopes != nil || s == "groups") // "groups" is not standard
+		})
+	}
+	if !slices.Contains(scopes, "openid") {
+		scopes = append([]string{"openid"}, scopes...)
+	}
+	a, query := Attempt{State: rand.Text(), Verifier: newVerifier()}, to.Query()
+	maps.Copy(query, url.Values{
+		"response_type": {"code"}, "client_id": {p.registration.ClientID}, "redirect_uri": {p.registration.RedirectURL},
+		"scope": {strings.Join(scopes, " ")}, "state": {a.State}, "nonce": {nonceOf(a.Verifier)},
+		"code_challenge": {digest(a.Verifier)}, "code_challenge_method": {"S256"},
+	})
+	if reauthenticate {
+		query.Set("prompt", "login")
+	}
+	to.RawQuery = query.Encode()
+	a.URL = to.String()
+	return a, nil
+}
+
+// Finish redeems a code, and returns the person's claims. If the ID token lacks one of the needed claims, it adds those
+// of the UserInfo endpoint. It refuses the attempt with an [InvalidError]. Any other error is for operators, and means
+// that the provider is down or refuses the registration.
+func (p *RelyingParty) Finish(ctx context.Context, code, verifier string, needed []string, now func() time.Time) (Claims, error) {
+	m, err := p.metadata(ctx)
+	if err != nil {
+		return nil, err
+	}
+	tokens, err := p.redeem(ctx, m, code, verifier)
+	if err != nil {
+		return nil, err
+	}
+	token, err := p.cache.Verify(ctx, tokens.ID, Expected{Issuer: m.Issuer, Audiences: []string{p.registration.ClientID}}, now())
+	claims := Claims(token.Claims)
+	switch {
+	case err != nil:
+		return nil, err
+	case claims.Text("nonce") != nonceOf(verifier):
+		return nil, Invalid("the ID token belongs to another sign-in: its nonce differs")
+	case claims["azp"] != nil && claims.Text("azp") != p.registration.ClientID:
+		return nil, Invalid("the ID token was issued to another client: its \"azp\" is %.200q", claims.Text("azp"))
+	case !subjectPattern.MatchString(claims.Text("sub")):
+		return nil, Invalid(`the ID token's "sub" must have 1 to 255 printable ASCII characters`)
+	case m.UserInfoURL == "" || !slices.ContainsFunc(needed, func(name string) bool { return claims.Find(name) == nil }):
+		return claims, nil
+	}
+	return p.addUserInfo(ctx, m, tokens.Access, claims)
+}
+
+// Check reports whether sign-ins can work. It tries the client's credentials with a code that does not exist. A
+// provider that looks at the code first hides a wrong secret until somebody signs in.
+func (p *RelyingParty) Check(ctx context.Context) error {
+	m, err := p.metadata(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err = p.redeem(ctx, m, rand.Text(), newVerifier()); errors.As(err, new(*InvalidError)) {
+		return nil
+	}
+	return err
+}
+
+type tokenResponse struct {
+	ID          string `json:"id_token"`
+	Access      string `json:"access_token"`
+	Error       string `json:"error"`
+	Description string `json:"error_description"`
+}
+
+// redeem exchanges a code for tokens.
+func (p *RelyingParty) redeem(ctx context.Context, m *metadata, code, verifier string) (tokens tokenResponse, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	r, header := p.registration, http.Header{"Accept": {"application/json"}}
+	form := url.Values{"grant_type": {"authorization_code"}, "code": {code}, "code_verifier": {verifier}, "redirect_uri": {r.RedirectURL}}
+	switch {
+	case r.ClientSecret == "":
+		form.Set("client_id", r.ClientID)
+	case slices.Contains(m.AuthMethods, "client_secret_post") && !slices.Contains(m.AuthMethods, "client_secret_basic"):
+		form.Set("client_id", r.ClientID)
+		form.Set("client_secret", r.ClientSecret)
+	default:
+		header.Set("Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(url.QueryEscape(r.ClientID)+":"+url.QueryEscape(r.ClientSecret))))
+	}
+	status, body, err := p.store.client.PostForm(ctx, m.TokenURL, header, form)
+	if err != nil {
+		return tokens, fmt.Errorf("post to %.200s: %w", m.TokenURL, err)
+	}
+	_ = json.Unmarshal(body, &tokens) // another body has neither a token nor an error, which is reported below
+	reason := cmp.Or(tokens.Description, tokens.Error)
+	if r.ClientSecret != "" {
+		reason = strings.ReplaceAll(reason, r.ClientSecret, "[secret]")
+	}
+	switch {
+	case status == http.StatusOK && tokens.ID != "":
+		return tokens, nil
+	case status == http.StatusUnauthorized, tokens.Error == "invalid_client", tokens.Error == "unauthorized_client":
+		return tokens, fmt.Errorf("the provider refuses the client id or secret: %.200q", reason)
+	case tokens.Error != "" && status < http.StatusInternalServerError:
+		return tokens, Invalid("the identity provider refuses the code: %.200q", reason)
+	default:
+		return tokens, fmt.Errorf("%.200s answers with status %d and no ID token", m.TokenURL, status)
+	}
+}
+
+// addUserInfo returns the claims of the UserInfo endpoint, and over them those of the ID token.
+func (p *RelyingParty) addUserInfo(ctx context.Context, m *metadata, accessToken string, claims Claims) (Claims, error) {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	var info Claims
+	status, body, err := p.store.client.Get(ctx, m.UserInfoURL, http.Header{"Accept": {"application/json"}, "Authorization": {"Bearer " + accessToken}})
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("fetch %.200s: %w", m.UserInfoURL, err)
+	case status != http.StatusOK || json.Unmarshal(body, &info) != nil:
+		return nil, fmt.Errorf("%.200s answers with status %d and no JSON claims", m.UserInfoURL, status)
+	case info.Text("sub") != claims.Text("sub"):
+		return nil, Invalid("the provider's UserInfo describes somebody else than its ID token")
+	case claims["email"] != nil && info.Text("email") != claims.Text("email"):
+		delete(info, "email_verified") // it is about another address
+	}
+	maps.Copy(info, claims)
+	return info, nil
+}
+
+// metadata returns the provider's endpoints and keys. Anybody can start a sign-in, so the cache limits the fetches.
+func (p *RelyingParty) metadata(ctx context.Context) (*metadata, error) {
+	fresh := func() bool {
+		m := p.store.current.Load()
+		return m != nil && time.Since(m.fetched) < metadataTTL
+	}
+	if !fresh() {
+		if err := p.cache.updateShared(ctx, fresh); err != nil {
+			return nil, err
+		}
+	}
+	return p.store.current.Load(), nil
+}
+
+// metadata is what a provider had published at one time.
+type metadata struct {
+	discovery
+
+	keys    Keys
+	fetched time.Time
+}
+
+// metadataStore is a [Store] in memory.
+type metadataStore struct {
+	issuer  string
+	client  FormClient
+	current atomic.Pointer[metadata]
+}
+
+// Keys implements [Store].
+func (s *metadataStore) Keys() Keys {
+	if m := s.current.Load(); m != nil {
+		return m.keys
+	}
+	return nil
+}
+
+// Update implements [Store].
+func (s *metadataStore) Update(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	d, err := discover(ctx, s.client, s.issuer)
+	if err != nil {
+		return err
+	}
+	if err := d.checkCodeFlow(); err != nil {
+		return err
+	}
+	keys, err := Provider{Issuer: s.issuer, JWKSURL: d.JWKSURL}.FetchKeys(ctx, s.client)
+	if err != nil {
+		return err
+	}
+	if len(keys) == 0 {
+		return errors.New("the provider publishes no key for RS256 or ES256")
+	}
+	s.current.Store(&metadata{discovery: d, keys: keys, fetched: time.Now()})
+	return nil
+}
+
+// newVerifier returns a code verifier, which must have at least 43 characters.
+func newVerifier() string { return rand.Text() + rand.Text() }
+
+func nonceOf(verifier string) string { return digest("nonce " + verifier) }
+
+func digest(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return base64.RawURLEncoding.EncodeToString(sum[:])
+}

@@ -1,0 +1,87 @@
+package sso
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/quorate/quorate/internal/oidc"
+	"github.com/quorate/quorate/internal/truncate"
+	"github.com/quorate/quorate/wire"
+)
+
+// NamePrefix begins the name of every session. People may be able to choose their name at the provider. No other
+// operator key's name has a colon, so nobody can pose as one in the audit log.
+const NamePrefix = "sso:"
+
+// nameClaims are the claims that name a person by default, from the best to the last resort.
+var nameClaims = []string{"email", "preferred_username", "name", "sub"}
+
+// Person is somebody whom the provider has authenticated.
+type Person struct {
+	Name    string // begins with NamePrefix; printable, and at most wire.MaxIDBytes long, as a moderator's name must be
+	Subject string // the provider's id for them, which never changes
+	Rule    Rule   // zero if they have no role
+}
+
+// Needs returns the claims that [Config.Identify] should get. A provider may have to be asked for them.
+func (c *Config) Needs() []string {
+	if c.NameClaim != "" {
+		return []string{c.GroupsClaim, c.NameClaim}
+	}
+	return []string{c.GroupsClaim, nameClaims[0]}
+}
+
+// Identify returns the person whom verified claims describe. If they have no role, it also returns an error for them.
+func (c *Config) Identify(claims oidc.Claims) (Person, error) {
+	p := Person{Name: c.nameOf(claims), Subject: claims.Text("sub")}
+	who := strings.TrimPrefix(p.Name, NamePrefix)
+	groups, ok := c.groupsOf(claims)
+	if !ok {
+		return p, fmt.Errorf("the identity provider names no groups for %s in the claim %q: ask an operator for access", who, c.GroupsClaim)
+	}
+	for _, p.Rule = range c.Roles {
+		if slices.Contains(groups, p.Rule.Group) {
+			return p, nil
+		}
+	}
+	p.Rule = Rule{}
+	return p, fmt.Errorf("%s is in no group that has a role in this console: ask an operator for access", who)
+}
+
+// groupsOf accepts a list of strings, or one string. An email address counts only if the provider has verified it.
+func (c *Config) groupsOf(claims oidc.Claims) (groups []string, ok bool) {
+	if c.GroupsClaim == "email" && emailVerified(claims) != "true" {
+		return nil, false
+	}
+	if one := claims.Text(c.GroupsClaim); one != "" {
+		return []string{one}, true
+	}
+	return groups, json.Unmarshal(claims.Find(c.GroupsClaim), &groups) == nil
+}
+
+// emailVerified returns "true", "false", or "" if the provider does not say. Some providers send a string.
+func emailVerified(claims oidc.Claims) string {
+	return strings.Trim(string(claims["email_verified"]), `"`)
+}
+
+func (c *Config) nameOf(claims oidc.Claims) string {
+	var name string
+	for _, claim := range append([]string{c.NameClaim}, nameClaims...) {
+		if name == "" && claim != "" && (claim != "email" || emailVerified(claims) != "false") {
+			name = strings.TrimSpace(claims.Text(claim))
+		}
+	}
+	name = NamePrefix + strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return unicode.ReplacementChar
+	}, name)
+	if len(name) > wire.MaxIDBytes {
+		return truncate.UTF8(name, wire.MaxIDBytes-len("…")) + "…"
+	}
+	return name
+}

@@ -1,0 +1,189 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/oidc"
+	"github.com/quorate/quorate/internal/sso"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+)
+
+const (
+	// maxSignIns bounds a node's requests that wait for the identity provider. Further ones get status 429.
+	maxSignIns = 32
+	// signInTimeout bounds the exchanges with the provider for one request.
+	signInTimeout = 20 * time.Second
+	// outageLogInterval is the least time between two log lines about the provider. Anybody can cause such a line.
+	outageLogInterval = time.Minute
+
+	signInAction = "sso.sign_in"
+)
+
+var (
+	errNoSSO        = errors.New("single sign-on is turned off: use an operator key")
+	errManySignIns  = errors.New("too many sign-ins are under way: try again, or use an operator key")
+	errProviderDown = errors.New("the identity provider does not answer, or refuses this cluster: try again, or use an operator key. The node's log has the reason")
+)
+
+// SSOSignIn signs people in to the console through an OpenID Connect provider, and gives each an operator key that
+// expires.
+//
+// The console's page drives the flow. It asks any node to start, keeps the [oidc.Attempt] in the tab's session storage,
+// and goes to the provider, which sends it back with a code. The page compares the state, and posts the code and its
+// verifier to any node. The key comes back in the response. So nodes keep nothing between the two requests, the key is
+// never in a URL, and there is no cookie that another site's request could use.
+type SSOSignIn struct {
+	meta    *cluster.Meta
+	client  oidc.FormClient
+	audit   *audit.Recorder
+	wall    clock.Wall
+	logger  *slog.Logger
+	permits chan struct{}
+
+	mu           sync.Mutex
+	registration oidc.Registration // of party
+	party        *oidc.RelyingParty
+	logged       time.Time // when an outage was last logged
+}
+
+// NewSSOSignIn returns the handler. The client reaches the identity provider.
+func NewSSOSignIn(meta *cluster.Meta, client oidc.FormClient, recorder *audit.Recorder, wall clock.Wall, logger *slog.Logger) *SSOSignIn {
+	return &SSOSignIn{meta: meta, client: client, audit: recorder, wall: wall, logger: logger, permits: make(chan struct{}, maxSignIns)}
+}
+
+// Routes returns the routes that the console's sign-in screen calls.
+func (h *SSOSignIn) Routes() []Route {
+	return []Route{
+		{Pattern: "GET /console/sso", Access: Anyone, Handle: h.offer},
+		{Pattern: "POST /console/sso/start", Access: Anyone, Handle: h.start},
+		{Pattern: "POST /console/sso/finish", Access: Anyone, Handle: h.finish},
+	}
+}
+
+// offer responds with the URL at which the console has single sign-on, or "". It does not need the provider.
+func (h *SSOSignIn) offer(rw http.ResponseWriter, _ *http.Request) {
+	var address string
+	if current, _ := h.meta.Table().SSO(); current != nil {
+		address = current.Config.URL
+	}
+	rw.Header().Set("Cache-Control", "no-store")
+	httpjson.Write(rw, http.StatusOK, map[string]string{"url": address})
+}
+
+func (h *SSOSignIn) start(rw http.ResponseWriter, r *http.Request) {
+	var request struct {
+		Reauthenticate bool `json:"reauthenticate"`
+	}
+	current, _ := h.meta.Table().SSO()
+	if !httpjson.Read(rw, r, &request) || !h.admit(rw, current) {
+		return
+	}
+	defer func() { <-h.permits }()
+	ctx, cancel := context.WithTimeout(r.Context(), signInTimeout)
+	defer cancel()
+	attempt, err := h.relyingParty(current).Start(ctx, current.Config.Scopes, request.Reauthenticate)
+	if err != nil {
+		h.reportOutage(rw, r, err)
+		return
+	}
+	httpjson.Write(rw, http.StatusOK, attempt)
+}
+
+func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
+	var request struct {
+		Code     string `json:"code"`
+		Verifier string `json:"verifier"`
+	}
+	if !httpjson.Read(rw, r, &request) {
+		return
+	}
+	if request.Code == "" || request.Verifier == "" {
+		httpjson.Error(rw, http.StatusBadRequest, errors.New(`the body must have "code" and "verifier"`))
+		return
+	}
+	current, version := h.meta.Table().SSO()
+	if !h.admit(rw, current) {
+		return
+	}
+	defer func() { <-h.permits }()
+	ctx, cancel := context.WithTimeout(r.Context(), signInTimeout)
+	defer cancel()
+	q := &audit.Request{Effect: audit.ChangesOwnKey, Action: signInAction, Remote: r.RemoteAddr}
+	claims, err := h.relyingParty(current).Finish(ctx, request.Code, request.Verifier, current.Config.Needs(), h.wall)
+	if errors.As(err, new(*oidc.InvalidError)) {
+		h.audit.Refuse(q, strconv.Itoa(http.StatusUnauthorized))
+		httpjson.Error(rw, http.StatusUnauthorized, err)
+		return
+	} else if err != nil {
+		h.reportOutage(rw, r, err)
+		return
+	}
+	person, err := current.Config.Identify(claims)
+	q.Target = q.Target.With("issuer", current.Config.Issuer).With("group", person.Rule.Group).With("role", string(person.Rule.Role))
+	if err != nil {
+		q.Actor = audit.Actor{Kind: audit.Unknown, Name: person.Name, Subject: person.Subject}
+		h.audit.Refuse(q, strconv.Itoa(http.StatusForbidden))
+		httpjson.Error(rw, http.StatusForbidden, err)
+		return
+	}
+	now := h.wall.Millis()
+	key, shown := withSecret(cluster.OperatorKey{
+		Name: person.Name, Subject: person.Subject, ReadOnly: person.Rule.Role == sso.ReadOnly, Moderates: person.Rule.Role.Moderates(),
+		Link: true, Created: now, CreatedBy: "single sign-on", Expires: now + 1000*current.Config.Seconds,
+	})
+	q.Actor = audit.OperatorActor(key)
+	entry, response := h.audit.Begin(q), &statusWriter{ResponseWriter: rw, status: http.StatusOK}
+	if proposeMeta(response, r, h.meta, cluster.StartSSOSession{Version: version, Key: key}) {
+		httpjson.Write(response, http.StatusOK, shown)
+	}
+	h.audit.EndHTTP(entry, response.status)
+}
+
+// admit takes a permit, which the caller must return. If it cannot, or single sign-on is off, it writes the response.
+func (h *SSOSignIn) admit(rw http.ResponseWriter, current *cluster.SSO) bool {
+	rw.Header().Set("Cache-Control", "no-store")
+	if current == nil {
+		httpjson.Error(rw, http.StatusNotFound, errNoSSO)
+		return false
+	}
+	select {
+	case h.permits <- struct{}{}:
+		return true
+	default:
+		httpjson.Error(rw, http.StatusTooManyRequests, errManySignIns)
+		return false
+	}
+}
+
+// relyingParty returns the relying party for a configuration. It is kept, because it caches the provider's keys.
+func (h *SSOSignIn) relyingParty(current *cluster.SSO) *oidc.RelyingParty {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if r := registrationOf(current); r != h.registration {
+		h.registration, h.party = r, oidc.NewRelyingParty(r, h.client)
+	}
+	return h.party
+}
+
+// reportOutage responds without the reason, which may name internal addresses, and logs it.
+func (h *SSOSignIn) reportOutage(rw http.ResponseWriter, r *http.Request, reason error) {
+	h.mu.Lock()
+	due := r.Context().Err() == nil && time.Since(h.logged) >= outageLogInterval
+	if due {
+		h.logged = time.Now()
+	}
+	h.mu.Unlock()
+	if due {
+		h.logger.Warn("single sign-on fails at the identity provider", "error", reason)
+	}
+	httpjson.Error(rw, http.StatusBadGateway, errProviderDown)
+}

@@ -1,0 +1,151 @@
+package node
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/oidc"
+	"github.com/quorate/quorate/internal/oidc/oidctest"
+	"github.com/quorate/quorate/internal/sso"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+)
+
+const (
+	putSSO    = "PUT " + sso.Path
+	ssoSecret = `"client_secret":"` + oidctest.ClientSecret + `"`
+)
+
+// ssoSettings returns the body of putSSO. A later member replaces an earlier one.
+func ssoSettings(more string) string {
+	return fmt.Sprintf(`{"issuer":%q,"client_id":%q,"url":%q,"roles":[{"group":"sre","role":"full"},{"group":"support","role":"read-only"},{"group":"trust","role":"moderator:%s"}],%s}`,
+		oidctest.Issuer, oidctest.Audience, oidctest.RedirectURL, testApp, more)
+}
+
+// ssoSignIn starts at one node, and finishes at another. The person's subject is "id-NAME".
+func (c *testCluster) ssoSignIn(provider *oidctest.Provider, key *oidctest.Key, name, group string) (secret string, response *httptest.ResponseRecorder) {
+	c.t.Helper()
+	time.Sleep(time.Second) // of the bubble's clock: all nodes have the settings
+	a := mustWeb[oidc.Attempt](c, c.nodes[1], "POST /console/sso/start", "{}", "")
+	code := provider.Authorize(a.URL, oidctest.Login{Key: key, Subject: "id-" + name, Claims: providerClaims{"name": name, "groups": []string{group}}})
+	response = c.web(c.nodes[2], http.MethodPost, "/console/sso/finish", fmt.Sprintf(`{"code":%q,"verifier":%q}`, code, a.Verifier), "")
+	var session OperatorKey
+	_ = json.Unmarshal(response.Body.Bytes(), &session) // a refusal has no key
+	return session.Key, response
+}
+
+func TestSSORolesAndAudit(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
+		s, n := &stage{testCluster: c}, c.nodes[0]
+		c.wantStatus(http.StatusNotFound, "POST /console/sso/start", "{}", "")
+		mustWeb[any](c, n, putSSO, ssoSettings(ssoSecret), testMaster)
+		for group, want := range map[string]string{"sre": "false false", "support": "true false", "trust": "false true"} {
+			secret, _ := c.ssoSignIn(provider, key, group, group)
+			me := mustWeb[adminapi.Caller](c, n, "GET /v1/whoami", "", secret)
+			s.says("sso:"+group+" "+want, me.Name, me.ReadOnly, me.Moderator)
+			if group != "sre" {
+				c.wantStatus(http.StatusForbidden, putSSO, ssoSettings(ssoSecret), secret)
+			}
+			c.wantStatus(http.StatusConflict, "POST /v1/operator/links", "{}", secret) // a link would outlive the session
+		}
+		long, _ := c.ssoSignIn(provider, key, strings.Repeat("x", 100), "trust")
+		mustWeb[any](c, n, "PUT /v1/users/tom/ban", "{}", long)
+
+		_, refusal := c.ssoSignIn(provider, key, "eve", "staff")
+		s.says("403 true", refusal.Code, strings.Contains(refusal.Body.String(), "eve is in no group"))
+		c.wantStatus(http.StatusUnauthorized, "POST /console/sso/finish", `{"code":"a","verifier":"b"}`, "")
+		s.after(5 * time.Second)
+		signIns := func(actor string) []string {
+			return pick(mustWeb[AuditPage](c, n, "GET /v1/audit?action=sso.sign_in&actor="+actor, "", testMaster).Entries, func(e AuditEntry) string {
+				return fmt.Sprintf("%s (%s) %s: %s", e.Actor, e.Subject, e.Outcome, e.Target)
+			})
+		}
+		s.same(signIns("id-sre"), []string{"sso:sre (id-sre) ok: issuer=https://login.test/ group=sre role=full"})
+		s.same(signIns("eve"), []string{"sso:eve (id-eve) refused: issuer=https://login.test/"})
+		s.same(signIns("wrong+key"), []string{"wrong key () refused: "})
+		if shown := c.audited(n, "") + c.web(n, http.MethodGet, sso.Path, "", testMaster).Body.String(); strings.Contains(shown, "S3CR3T") || !strings.Contains(shown, `"sessions":4`) {
+			t.Errorf("the secret is shown, or the sessions are not: %s", shown)
+		}
+		s.says("404", c.web(c.addEdge(), http.MethodPost, "/console/sso/start", "{}", "").Code)
+	})
+}
+
+func TestSSOSessionsEnd(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
+		s, n, emergency := &stage{testCluster: c}, c.nodes[0], c.operatorKey(`{"name":"ann"}`)
+		signIn := func(name string) string {
+			secret, _ := c.ssoSignIn(provider, key, name, "sre")
+			return secret
+		}
+		works := func(secret string) bool {
+			s.after(time.Second)
+			return c.web(c.nodes[1], http.MethodGet, "/v1/whoami", "", secret).Code == http.StatusOK
+		}
+		mustWeb[any](c, n, putSSO, ssoSettings(ssoSecret), testMaster)
+		first, second, third, bob := signIn("ann"), signIn("ann"), signIn("ann"), signIn("bob")
+		mustWeb[any](c, n, "POST /v1/operator/sign-out", "", first)
+		s.says("false true", works(first), works(second))
+		mustWeb[any](c, n, "DELETE /v1/operator/keys/sso:ann", "", bob)
+		s.says("false false true", works(second), works(third), works(emergency))
+
+		for _, wrong := range []string{`"client_secret":"mistyped"`, `"public_client":true`, `"client_id":"other"`, `"issuer":"https://login.test"`, `"roles":[{"role":"moderator:gone"}]`, `"second":60`} {
+			c.wantStatus(http.StatusBadRequest, putSSO, ssoSettings(wrong), testMaster)
+		}
+		mustWeb[any](c, n, putSSO, ssoSettings(`"seconds":28800`), testMaster) // the same, with the stored secret
+		session := c.dial("", n, asAppWith(bob))
+		mustWeb[any](c, n, putSSO, ssoSettings(`"seconds":60`), testMaster)
+		s.says("false true", works(bob), session.Err() != nil)
+
+		bob = signIn("bob")
+		provider.Down.Store(true)
+		c.wantStatus(http.StatusBadGateway, "POST /console/sso/start", "{}", "")
+		s.says("true true", works(bob), works(emergency))
+		s.after(time.Minute)
+		s.says("false", works(bob))
+
+		provider.Down.Store(false)
+		bob = signIn("bob")
+		provider.Down.Store(true)
+		mustWeb[any](c, n, "DELETE "+sso.Path, "", emergency)
+		s.says("false true", works(bob), works(emergency))
+	})
+}
+
+// The recovered cluster has the newest settings that were backed up, and none of the sessions.
+func TestSSOIsRecovered(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
+		archive := memoryArchive(t)
+		mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(ssoSecret), testMaster)
+		c.ssoSignIn(provider, key, "ann", "sre")
+		m := sure(archive.Create(t.Context(), c.remote(testApp)))
+		mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(`"seconds":60`), testMaster)
+		time.Sleep(time.Second) // of the bubble's clock
+		sure(archive.Create(t.Context(), c.remote(testApp)))
+		c.close()
+
+		c = newTestCluster(t, 1)
+		defer c.close()
+		c.startAll()
+		sure(archive.Recover(t.Context(), c.remote(testApp), m))
+		table := c.nodes[0].node.table()
+		if got, _ := table.SSO(); got == nil || got.ClientSecret != oidctest.ClientSecret || got.Config.Seconds != 60 || len(m.Admin.OperatorKeys) > 0 {
+			t.Errorf("the settings are %+v, and the backup has the keys %v", got, m.Admin.OperatorKeys)
+		}
+	})
+}
+
+// A node of an earlier version would stop at the commands.
+func TestSSOWaitsForUpgrade(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.recordLevel(sso.Level-1, c.nodes[2])
+		c.wantStatus(http.StatusConflict, putSSO, ssoSettings(ssoSecret), testMaster)
+		if res := sure(c.nodes[0].node.meta.Propose(t.Context(), cluster.SetSSO{})); res.Refusal != cluster.RefusedConflict {
+			t.Errorf("the command: %+v", res)
+		}
+	})
+}
