@@ -64,6 +64,8 @@ type Env struct {
 	Sessions session.Options
 	// Raft wraps the network that carries the Raft frames of all shards. The wrapper may drop frames. Raft may be nil.
 	Raft func(raftnet.Network) raftnet.Network
+	// ProviderClient reaches identity providers. If it is nil, the node uses the real network.
+	ProviderClient oidc.FormClient
 	Listeners
 	Machine
 	// Tracer records the spans of messages. If it is nil, tracing is off.
@@ -81,7 +83,6 @@ type Env struct {
 	warmUp func()         // builds the process's lookup tables; if nil, they are built on first use
 
 	bucketTransport http.RoundTripper // connects to the S3 store of Config.Files; nil means the real network
-	providerClient  oidc.FormClient   // reaches identity providers; nil means the real network
 }
 
 // Listeners holds callbacks through which an embedding program observes and extends the node.

@@ -27,7 +27,7 @@ func providerBubble(t *testing.T, test func(t *testing.T, c *testCluster, provid
 		key := oidctest.NewRSAKey("first", 2048)
 		provider := oidctest.NewProvider(key)
 		for _, n := range c.nodes {
-			n.tune = func(e *Env) { e.providerClient = provider }
+			n.tune = func(e *Env) { e.ProviderClient = provider }
 		}
 		c.startAll()
 		c.settle()

@@ -17,8 +17,8 @@ func (n *Node) newProviders() *idp.Providers {
 
 // providerClient returns a client for identity providers. It reaches a private address only if the configuration names it.
 func (n *Node) providerClient() oidc.FormClient {
-	if n.env.providerClient != nil {
-		return n.env.providerClient
+	if n.env.ProviderClient != nil {
+		return n.env.ProviderClient
 	}
 	return outbound.NewAsker(outbound.New(n.cfg.Webhooks...), oidc.MaxDocumentBytes, 1)
 }

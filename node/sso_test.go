@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/oidc"
 	"github.com/quorate/quorate/internal/oidc/oidctest"
 	"github.com/quorate/quorate/internal/sso"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
@@ -27,12 +28,18 @@ func ssoSettings(more string) string {
 		oidctest.Issuer, oidctest.Audience, oidctest.RedirectURL, testApp, more)
 }
 
-// ssoSignIn starts at one node, and finishes at another. The person's subject is "id-NAME".
+// ssoSignIn signs in a person whose subject is "id-NAME".
 func (c *testCluster) ssoSignIn(provider *oidctest.Provider, key *oidctest.Key, name, group string) (secret string, response *httptest.ResponseRecorder) {
+	c.t.Helper()
+	return c.ssoLogIn(provider, oidctest.Login{Key: key, Subject: "id-" + name, Claims: providerClaims{"name": name, "groups": []string{group}}})
+}
+
+// ssoLogIn starts at one node, and finishes at another.
+func (c *testCluster) ssoLogIn(provider *oidctest.Provider, login oidctest.Login) (secret string, response *httptest.ResponseRecorder) {
 	c.t.Helper()
 	time.Sleep(time.Second) // of the bubble's clock: all nodes have the settings
 	a := mustWeb[oidc.Attempt](c, c.nodes[1], "POST /console/sso/start", "{}", "")
-	code := provider.Authorize(a.URL, oidctest.Login{Key: key, Subject: "id-" + name, Claims: providerClaims{"name": name, "groups": []string{group}}})
+	code := provider.Authorize(a.URL, login)
 	response = c.web(c.nodes[2], http.MethodPost, "/console/sso/finish", fmt.Sprintf(`{"code":%q,"verifier":%q}`, code, a.Verifier), "")
 	var session OperatorKey
 	_ = json.Unmarshal(response.Body.Bytes(), &session) // a refusal has no key
@@ -48,10 +55,11 @@ func TestSSORolesAndAudit(t *testing.T) {
 			secret, _ := c.ssoSignIn(provider, key, group, group)
 			me := mustWeb[adminapi.Caller](c, n, "GET /v1/whoami", "", secret)
 			s.says("sso:"+group+" "+want, me.Name, me.ReadOnly, me.Moderator)
+			c.wantStatus(http.StatusConflict, "POST /v1/operator/links", "{}", secret) // a link would outlive the session
 			if group != "sre" {
+				c.wantStatus(http.StatusForbidden, "POST /v1/operator/keys", `{"name":"lasting","read_only":true}`, secret)
 				c.wantStatus(http.StatusForbidden, putSSO, ssoSettings(ssoSecret), secret)
 			}
-			c.wantStatus(http.StatusConflict, "POST /v1/operator/links", "{}", secret) // a link would outlive the session
 		}
 		long, _ := c.ssoSignIn(provider, key, strings.Repeat("x", 100), "trust")
 		mustWeb[any](c, n, "PUT /v1/users/tom/ban", "{}", long)
@@ -116,25 +124,72 @@ func TestSSOSessionsEnd(t *testing.T) {
 	})
 }
 
-// The recovered cluster has the newest settings that were backed up, and none of the sessions.
+// People may be able to rename themselves at the provider, which must not hide a session from a revocation.
+func TestSSORevokesRenamedPerson(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
+		mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(ssoSecret), testMaster)
+		c.ssoSignIn(provider, key, "ann", "sre")
+		c.ssoSignIn(provider, key, "bob", "sre")
+		if _, response := c.ssoLogIn(provider, oidctest.Login{Key: key, Subject: "id-ann", Claims: providerClaims{"name": "anne", "groups": "sre"}}); response.Code != http.StatusOK {
+			t.Fatal(response.Body)
+		}
+		left := mustWeb[OperatorKeys](c, c.nodes[0], "DELETE /v1/operator/keys/sso:ann", "", testMaster).Keys
+		if len(left) != 1 || left[0].Name != "sso:bob" {
+			t.Errorf("the remaining sessions are %+v", left)
+		}
+	})
+}
+
+// Anybody can make a node send a code to the provider.
+func TestSSOLimitsCodesByAddress(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, _ *oidctest.Key) {
+		s, n := &stage{testCluster: c}, c.nodes[0]
+		mustWeb[any](c, n, putSSO, ssoSettings(ssoSecret), testMaster)
+		web := n.web().Plain
+		finish := func(remote string) int {
+			r, response := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/console/sso/finish", strings.NewReader(`{"code":"a","verifier":"b"}`)), httptest.NewRecorder()
+			r.RemoteAddr = remote
+			web.ServeHTTP(response, r)
+			return response.Code
+		}
+		statuses := map[int]int{}
+		for i := range 610 {
+			statuses[finish(fmt.Sprintf("[2001:db8::%x]:1", i))]++
+		}
+		before := provider.Requests.Load()
+		s.says("map[401:600 429:10] 429 0", statuses, finish("[2001:db8::1]:2"), provider.Requests.Load()-before)
+		s.says("401", finish("192.0.2.7:1"))
+		s.after(10 * time.Second)
+		s.says("401", finish("[2001:db8::1]:2"))
+	})
+}
+
+// The recovered cluster has the settings, unless a later backup has others. It has none of the sessions.
 func TestSSOIsRecovered(t *testing.T) {
 	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
 		archive := memoryArchive(t)
-		mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(ssoSecret), testMaster)
-		c.ssoSignIn(provider, key, "ann", "sre")
-		m := sure(archive.Create(t.Context(), c.remote(testApp)))
-		mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(`"seconds":60`), testMaster)
-		time.Sleep(time.Second) // of the bubble's clock
-		sure(archive.Create(t.Context(), c.remote(testApp)))
+		backUp := func(settings string) *backup.Manifest {
+			mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(settings), testMaster)
+			c.ssoSignIn(provider, key, "ann", "sre")
+			return sure(archive.Create(t.Context(), c.remote(testApp)))
+		}
+		outdated, current := backUp(ssoSecret), backUp(`"seconds":60`)
+		backUp(`"seconds":60`)
 		c.close()
 
-		c = newTestCluster(t, 1)
-		defer c.close()
-		c.startAll()
-		sure(archive.Recover(t.Context(), c.remote(testApp), m))
-		table := c.nodes[0].node.table()
-		if got, _ := table.SSO(); got == nil || got.ClientSecret != oidctest.ClientSecret || got.Config.Seconds != 60 || len(m.Admin.OperatorKeys) > 0 {
-			t.Errorf("the settings are %+v, and the backup has the keys %v", got, m.Admin.OperatorKeys)
+		recovered := func(m *backup.Manifest) *cluster.SSO {
+			c := newTestCluster(t, 1)
+			defer c.close()
+			c.startAll()
+			sure(archive.Recover(t.Context(), c.remote(testApp), m))
+			got, _ := c.nodes[0].node.table().SSO()
+			return got
+		}
+		if got := recovered(outdated); got != nil {
+			t.Errorf("a backup with outdated settings leads to %+v", got)
+		}
+		if got := recovered(current); got == nil || got.ClientSecret != oidctest.ClientSecret || got.Config.Seconds != 60 || len(current.Admin.OperatorKeys) > 0 {
+			t.Errorf("the settings are %+v, and the backup has the keys %v", got, current.Admin.OperatorKeys)
 		}
 	})
 }

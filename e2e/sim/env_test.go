@@ -45,6 +45,8 @@ func (l *life) env() node.Env {
 		Listeners: node.Listeners{LeaderChanged: l.leaderChanged, Outlets: l.outlets, ObjectEvents: l.afterHook},
 		Fatal:     l.fatal,
 		Logger:    w.logger.With("life", l.addr),
+
+		ProviderClient: w.provider,
 	}
 }
 

@@ -96,13 +96,18 @@ func (w *world) operate(ctx context.Context, method, path string, body, into any
 
 // request asks any node with the master key. The status is 0 when there is no answer.
 func (w *world) request(ctx context.Context, method, path string, body io.Reader) *httptest.ResponseRecorder {
-	l := w.nodes[w.chance.n(len(w.nodes))].alive()
+	return w.requestAt(ctx, w.nodes[w.chance.n(len(w.nodes))], theMaster, method, path, body)
+}
+
+// requestAt is like [world.request], for a given node and key.
+func (w *world) requestAt(ctx context.Context, m *machine, key, method, path string, body io.Reader) *httptest.ResponseRecorder {
+	l := m.alive()
 	if l == nil || l.running() == nil {
 		return new(httptest.ResponseRecorder)
 	}
 	r := httptest.NewRequestWithContext(ctx, method, path, body)
 	r.Header.Set("X-Quorate-App", string(w.app))
-	r.Header.Set("Authorization", "Bearer "+theMaster)
+	r.Header.Set("Authorization", "Bearer "+key)
 	answer, done := httptest.NewRecorder(), make(chan struct{})
 	go func() { // a node that has ended itself never lets it go
 		defer close(done)

@@ -91,6 +91,9 @@ var scenarios = map[string]scenario{
 		p.nodes, p.shards, p.operated = 3, 1, true
 		p.kinds = []kind{kill, powerOne, partition, fullDisk}
 	}, play: auditTrail},
+	"single sign-on": {plan: func(p *plan) {
+		p.kinds = []kind{kill, powerOne, partition, breaking}
+	}, play: singleSignOn},
 }
 
 func shortLogs(p *plan) {

@@ -15,6 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/internal/oidc/oidctest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/wire"
@@ -41,7 +42,9 @@ type world struct {
 	ear    *ear // outside
 	people *peopleReceiver
 	engine engine
-	behind sync.WaitGroup // restarts
+
+	provider *oidctest.Provider // has no keys until a scenario publishes them
+	behind   sync.WaitGroup     // restarts
 
 	machines     []*machine // the storage nodes, then the edges
 	nodes, edges []*machine // its two parts
@@ -108,6 +111,7 @@ func newWorld(ctx context.Context, p plan, seed uint64, rec *history.Recorder, l
 	w.logger = slog.New(forkWatch{logger.Handler(), w})
 	w.links = newLinks(w)
 	w.people = newPeopleReceiver()
+	w.provider = oidctest.NewProvider()
 	w.ear = &ear{told: map[wire.ConversationID]map[wire.Offset]int{}, last: map[wire.ConversationID]wire.Offset{}}
 	w.mu.leaders, w.mu.watched = map[wire.ShardID]int{}, map[wire.ShardID]int64{}
 	for i := range p.nodes + p.edges {

@@ -5,8 +5,9 @@ import (
 	"reflect"
 )
 
-// restoreSSO restores the console's single sign-on. If a later backup of the same cluster has other settings, it takes
-// the newest, so that a group does not get back a role that it has lost.
+// restoreSSO restores the console's single sign-on, unless a later backup of the same cluster has other settings. A
+// group would then get back a role that it has lost. The later settings are not used either: the operator has not chosen
+// that backup, so it may take access away, but must not grant any.
 func (r *restoration) restoreSSO(ctx context.Context) error {
 	if r.m.Admin == nil || r.m.Admin.SSO == nil {
 		return nil
@@ -15,21 +16,16 @@ func (r *restoration) restoreSSO(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	own, newest := v.Containing(r.m.ID), r.m
+	own, changed := v.Containing(r.m.ID), false
 	if err := r.eachLater(ctx, r.m.ID, func(later *Manifest) error {
-		if later.Admin != nil && own.includes(&later.Catalog) && later.ID > newest.ID {
-			newest = later
-		}
+		changed = changed || later.Admin != nil && own.includes(&later.Catalog) && !reflect.DeepEqual(later.Admin.SSO, r.m.Admin.SSO)
 		return nil
 	}); err != nil {
 		return err
 	}
-	if newest.Admin.SSO == nil {
-		r.opts.Say("single sign-on was turned off after this backup, and is not restored")
+	if changed {
+		r.opts.Say(`single sign-on was changed or turned off after this backup, and is not restored: see "quorate operator sso set"`)
 		return nil
 	}
-	if !reflect.DeepEqual(newest.Admin.SSO, r.m.Admin.SSO) {
-		r.opts.Say("single sign-on was changed after this backup: its settings are those of backup %s", newest.ID)
-	}
-	return r.to.Step(ctx, Step{Do: StepOperatorKeys, Level: r.m.Level, SSO: newest.Admin.SSO})
+	return r.to.Step(ctx, Step{Do: StepOperatorKeys, Level: r.m.Level, SSO: r.m.Admin.SSO})
 }

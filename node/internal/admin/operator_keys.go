@@ -144,8 +144,8 @@ func withSecret(key cluster.OperatorKey) (cluster.OperatorKey, adminapi.Operator
 	return key, shown
 }
 
-// revoke removes the keys with a name, which ends the sessions that signed in with them. Only a person who uses single
-// sign-on can have several. It responds with the remaining keys.
+// revoke removes the keys with a name, which ends the sessions that signed in with them. It responds with the remaining
+// keys.
 func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
@@ -153,9 +153,7 @@ func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 		unavailable(rw, err)
 		return
 	}
-	keys := slices.DeleteFunc(slices.Clone(h.meta.Table().OperatorKeys()), func(k cluster.OperatorKey) bool {
-		return k.Name != r.PathValue("name") || k.Parent != ""
-	})
+	keys := keysNamed(h.meta.Table().OperatorKeys(), r.PathValue("name"))
 	if len(keys) == 0 {
 		httpjson.Error(rw, http.StatusNotFound, errors.New(`no operator key has this name: "quorate operator key list" shows the names`))
 		return
@@ -166,4 +164,18 @@ func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 		}
 	}
 	h.list(rw, r)
+}
+
+// keysNamed returns the operator key with a name, or all sessions of the people who have signed in under it. That
+// includes their sessions under other names, because people may be able to rename themselves at the identity provider.
+func keysNamed(all []cluster.OperatorKey, name string) []cluster.OperatorKey {
+	people := map[string]bool{}
+	for _, k := range all {
+		if k.Name == name && k.Subject != "" {
+			people[k.Subject] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(k cluster.OperatorKey) bool {
+		return !people[k.Subject] && (k.Name != name || k.Parent != "")
+	})
 }

@@ -32,7 +32,7 @@ func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	if audit.ActorOf(r.Context()).Kind == audit.Operator {
 		parent, ok := h.callerKey(r)
 		if !ok || parent.Link {
-			httpjson.Error(rw, http.StatusConflict, errors.New("a link needs a master key or a named operator key, not the key of another link"))
+			httpjson.Error(rw, http.StatusConflict, errors.New("a link needs a master key or a named operator key, not the key of another link or of single sign-on"))
 			return
 		}
 		link.Name, link.Parent, link.ReadOnly = parent.Name, parent.Hash, link.ReadOnly || parent.ReadOnly

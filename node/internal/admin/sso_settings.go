@@ -103,12 +103,16 @@ func registrationOf(s *cluster.SSO) oidc.Registration {
 	return oidc.Registration{Issuer: s.Config.Issuer, ClientID: s.Config.ClientID, ClientSecret: string(s.ClientSecret), RedirectURL: s.Config.URL}
 }
 
-// describeSSO records the provider and who gets which role. It leaves out an issuer that may contain a password.
+// describeSSO records the provider, the redirect URI and who gets which role. It leaves out a URL that may contain a
+// password.
 func describeSSO(body []byte, q *audit.Request) {
 	var config sso.Config
 	_ = json.Unmarshal(body, &config) // the handler reports a malformed body
 	if oidc.CheckIssuer(config.Issuer) == nil {
 		q.Target = q.Target.With("issuer", config.Issuer)
+	}
+	if oidc.CheckIssuer(config.URL) == nil {
+		q.Target = q.Target.With("url", config.URL)
 	}
 	fields("client_id", "groups_claim", "name_claim", "seconds")(body, q)
 	for _, rule := range config.Roles {

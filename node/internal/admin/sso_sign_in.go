@@ -11,15 +11,20 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/netprefix"
 	"github.com/quorate/quorate/internal/oidc"
 	"github.com/quorate/quorate/internal/sso"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/ratelimit"
 )
 
 const (
 	// maxSignIns bounds a node's requests that wait for the identity provider. Further ones get status 429.
 	maxSignIns = 32
+	// signInsPerHour bounds the codes that a node redeems for one client network. Each is a request to the provider in the
+	// console's name, and a provider's rate limit may be shared by all of an organization's programs.
+	signInsPerHour = 600
 	// signInTimeout bounds the exchanges with the provider for one request.
 	signInTimeout = 20 * time.Second
 	// outageLogInterval is the least time between two log lines about the provider. Anybody can cause such a line.
@@ -31,6 +36,7 @@ const (
 var (
 	errNoSSO        = errors.New("single sign-on is turned off: use an operator key")
 	errManySignIns  = errors.New("too many sign-ins are under way: try again, or use an operator key")
+	errSignInRate   = errors.New("too many sign-ins have come from this address: try again later, or use an operator key")
 	errProviderDown = errors.New("the identity provider does not answer, or refuses this cluster: try again, or use an operator key. The node's log has the reason")
 )
 
@@ -48,6 +54,7 @@ type SSOSignIn struct {
 	wall    clock.Wall
 	logger  *slog.Logger
 	permits chan struct{}
+	rates   *ratelimit.Table
 
 	mu           sync.Mutex
 	registration oidc.Registration // of party
@@ -57,7 +64,10 @@ type SSOSignIn struct {
 
 // NewSSOSignIn returns the handler. The client reaches the identity provider.
 func NewSSOSignIn(meta *cluster.Meta, client oidc.FormClient, recorder *audit.Recorder, wall clock.Wall, logger *slog.Logger) *SSOSignIn {
-	return &SSOSignIn{meta: meta, client: client, audit: recorder, wall: wall, logger: logger, permits: make(chan struct{}, maxSignIns)}
+	return &SSOSignIn{
+		meta: meta, client: client, audit: recorder, wall: wall, logger: logger,
+		permits: make(chan struct{}, maxSignIns), rates: ratelimit.NewTable(wall.Millis),
+	}
 }
 
 // Routes returns the routes that the console's sign-in screen calls.
@@ -111,7 +121,7 @@ func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	current, version := h.meta.Table().SSO()
-	if !h.admit(rw, current) {
+	if !h.withinRate(rw, r) || !h.admit(rw, current) {
 		return
 	}
 	defer func() { <-h.permits }()
@@ -146,6 +156,20 @@ func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Write(response, http.StatusOK, shown)
 	}
 	h.audit.EndHTTP(entry, response.status)
+}
+
+// withinRate counts a request against signInsPerHour. If it exceeds that, withinRate writes the response.
+func (h *SSOSignIn) withinRate(rw http.ResponseWriter, r *http.Request) bool {
+	exceeded := h.rates.Take(ratelimit.Request{Limit: ratelimit.Limit{Address: signInsPerHour}, Address: netprefix.Of(r.RemoteAddr).String(), Amount: 1})
+	if exceeded == nil {
+		return true
+	}
+	if exceeded.Refused > 0 {
+		h.logger.Warn("single sign-on has reached its rate limit", "remote", r.RemoteAddr, "refused", exceeded.Refused)
+	}
+	rw.Header().Set("Retry-After", strconv.Itoa(int(exceeded.After/time.Second)))
+	httpjson.Error(rw, http.StatusTooManyRequests, errSignInRate)
+	return false
 }
 
 // admit takes a permit, which the caller must return. If it cannot, or single sign-on is off, it writes the response.
