@@ -111,6 +111,8 @@ type Shard struct {
 func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, Last: s.Last} }
 
 // minVersion returns the oldest format version that can represent the record.
+//
+//nolint:gocyclo // one test for each version
 func (r *record) minVersion() int {
 	if r.SSO != nil {
 		return recordSSO

@@ -96,17 +96,17 @@ func (w *world) operate(ctx context.Context, method, path string, body, into any
 
 // request asks any node with the master key. The status is 0 when there is no answer.
 func (w *world) request(ctx context.Context, method, path string, body io.Reader) *httptest.ResponseRecorder {
-	return w.requestAt(ctx, w.nodes[w.chance.n(len(w.nodes))], theMaster, method, path, body)
+	return w.nodes[w.chance.n(len(w.nodes))].request(ctx, theMaster, method, path, body)
 }
 
-// requestAt is like [world.request], for a given node and key.
-func (w *world) requestAt(ctx context.Context, m *machine, key, method, path string, body io.Reader) *httptest.ResponseRecorder {
+// request is like [world.request], for this node and a given key.
+func (m *machine) request(ctx context.Context, key, method, path string, body io.Reader) *httptest.ResponseRecorder {
 	l := m.alive()
 	if l == nil || l.running() == nil {
 		return new(httptest.ResponseRecorder)
 	}
 	r := httptest.NewRequestWithContext(ctx, method, path, body)
-	r.Header.Set("X-Quorate-App", string(w.app))
+	r.Header.Set("X-Quorate-App", string(m.w.app))
 	r.Header.Set("Authorization", "Bearer "+key)
 	answer, done := httptest.NewRecorder(), make(chan struct{})
 	go func() { // a node that has ended itself never lets it go

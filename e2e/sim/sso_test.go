@@ -27,6 +27,7 @@ func singleSignOn(s *stage) {
 	ctx, cancel := context.WithTimeout(s.ctx, length)
 	defer cancel()
 	var working sync.WaitGroup
+	var mu sync.Mutex
 	var sessions []node.OperatorKey
 	working.Go(func() {
 		for i := int64(1); clock.Sleep(ctx, time.Second) == nil; i++ {
@@ -34,15 +35,15 @@ func singleSignOn(s *stage) {
 		}
 	})
 	working.Go(func() {
-		for i := 0; clock.Sleep(ctx, 50*time.Millisecond) == nil; i++ {
-			if session, ok := s.signOn(key, fmt.Sprint("person-", i)); ok {
-				sessions = append(sessions, session)
-			}
-			var open node.OperatorKeys
-			s.operate(s.ctx, http.MethodGet, "/v1/operator/keys", nil, &open)
-			if slices.ContainsFunc(open.Keys, func(k node.OperatorKey) bool { return secondsOf(k) != secondsOf(open.Keys[0]) }) {
-				s.problem("A38: sessions of different settings are open at once: %+v", open.Keys)
-			}
+		for i := 0; clock.Sleep(ctx, 70*time.Millisecond) == nil; i++ {
+			working.Go(func() { // so that a sign-in that hangs does not hold up the next
+				if session, ok := s.signOn(key, fmt.Sprint("person-", i)); ok {
+					mu.Lock()
+					sessions = append(sessions, session)
+					mu.Unlock()
+					s.checkOneVersion()
+				}
+			})
 		}
 	})
 	s.trouble(length)
@@ -79,6 +80,15 @@ func (s *stage) signOn(key *oidctest.Key, person string) (session node.OperatorK
 	return session, status == http.StatusOK
 }
 
+// checkOneVersion expects that all sessions that a node lists came from the same settings.
+func (s *stage) checkOneVersion() {
+	var open node.OperatorKeys
+	s.operate(s.ctx, http.MethodGet, "/v1/operator/keys", nil, &open)
+	if slices.ContainsFunc(open.Keys, func(k node.OperatorKey) bool { return secondsOf(k) != secondsOf(open.Keys[0]) }) {
+		s.problem("A38: sessions of different settings are open at once: %+v", open.Keys)
+	}
+}
+
 // checkSessions expects that only the sessions of the current length work.
 func (s *stage) checkSessions(sessions []node.OperatorKey, current int64) {
 	var page node.AuditPage
@@ -101,7 +111,7 @@ func (s *stage) checkSessions(sessions []node.OperatorKey, current int64) {
 			want = http.StatusOK
 		}
 		for _, m := range s.nodes {
-			if got := s.requestAt(s.ctx, m, session.Key, http.MethodGet, "/v1/whoami", nil).Code; got != want {
+			if got := m.request(s.ctx, session.Key, http.MethodGet, "/v1/whoami", nil).Code; got != want {
 				s.problem("A38: %s answers the session of %s with status %d, want %d", m.id, session.Name, got, want)
 			}
 		}

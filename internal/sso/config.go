@@ -41,7 +41,7 @@ type Config struct {
 	URL         string   `json:"url"`
 	Scopes      []string `json:"scopes,omitempty"` // besides openid; empty: the usual ones that the provider offers
 	GroupsClaim string   `json:"groups_claim"`
-	NameClaim   string   `json:"name_claim,omitempty"` // empty: the first of nameClaims
+	NameClaim   string   `json:"name_claim,omitempty"` // empty: email, or else preferred_username, name or sub
 	Seconds     int64    `json:"seconds"`              // how long a session lasts
 	Roles       []Rule   `json:"roles"`                // the first that matches applies
 }

@@ -16,9 +16,6 @@ import (
 // operator key's name has a colon, so nobody can pose as one in the audit log.
 const NamePrefix = "sso:"
 
-// nameClaims are the claims that name a person by default, from the best to the last resort.
-var nameClaims = []string{"email", "preferred_username", "name", "sub"}
-
 // Person is somebody whom the provider has authenticated.
 type Person struct {
 	Name    string // begins with NamePrefix; printable, and at most wire.MaxIDBytes long, as a moderator's name must be
@@ -31,7 +28,7 @@ func (c *Config) Needs() []string {
 	if c.NameClaim != "" {
 		return []string{c.GroupsClaim, c.NameClaim}
 	}
-	return []string{c.GroupsClaim, nameClaims[0]}
+	return []string{c.GroupsClaim, "email"}
 }
 
 // Identify returns the person whom verified claims describe. If they have no role, it also returns an error for them.
@@ -69,7 +66,7 @@ func emailVerified(claims oidc.Claims) string {
 
 func (c *Config) nameOf(claims oidc.Claims) string {
 	var name string
-	for _, claim := range append([]string{c.NameClaim}, nameClaims...) {
+	for _, claim := range []string{c.NameClaim, "email", "preferred_username", "name", "sub"} {
 		if name == "" && claim != "" && (claim != "email" || emailVerified(claims) != "false") {
 			name = strings.TrimSpace(claims.Text(claim))
 		}
