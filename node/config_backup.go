@@ -6,11 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/passphrase"
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/textfile"
 )
 
 // Backup configures scheduled backups of the whole cluster, made by this node.
@@ -36,12 +35,9 @@ func (b Backup) every() time.Duration { return cmp.Or(b.Every, 24*time.Hour) }
 // Open opens the archive at b.To. If b names a passphrase file, it overrides opts.Passphrase.
 func (b Backup) Open(ctx context.Context, opts backup.Options) (*backup.Archive, error) {
 	if b.PassphraseFile != "" {
-		text, err := os.ReadFile(b.PassphraseFile)
-		if err != nil {
-			return nil, fmt.Errorf("read the passphrase: %w", err)
-		}
-		if opts.Passphrase = strings.TrimSpace(string(textfile.Decode(text))); opts.Passphrase == "" {
-			return nil, fmt.Errorf("%s has no passphrase", b.PassphraseFile)
+		var err error
+		if opts.Passphrase, err = passphrase.Read(b.PassphraseFile); err != nil {
+			return nil, err
 		}
 	}
 	location, err := backup.At(b.To, os.Getenv)

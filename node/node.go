@@ -147,6 +147,7 @@ type Node struct {
 
 	backupSource *backups.Source
 	backupJobs   *backups.Jobs
+	erasures     *backups.Journal
 	reclaimer    *reclaim.Reclaimer
 	activity     monitor.Activity
 	appDeleter   *appdelete.Deleter

@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/backups"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/internal/router/query"
@@ -59,8 +60,20 @@ func (n *Node) eraseFunc(origin erasure.Origin) func(context.Context, state.Eras
 		if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
 			return adminapi.Erased{}, err
 		}
-		return n.eraser.Erase(ctx, target, origin)
+		proof, err := n.eraser.Erase(ctx, target, origin)
+		if err == nil && origin == erasure.ByAdmin { // an import has many, and does not report the warnings
+			proof.BackupWarnings = backups.AwaitErasures(ctx, n.mux.Call, n.table())
+		}
+		return proof, err
 	}
+}
+
+// repeatErasure is like [Node.eraseFunc], for an app that is being restored.
+func (n *Node) repeatErasure(ctx context.Context, target state.Erasure, purge bool) error {
+	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
+		return err
+	}
+	return n.eraser.Repeat(ctx, target, purge)
 }
 
 func (n *Node) operatorAuth() admin.OperatorAuth {

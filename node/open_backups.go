@@ -24,7 +24,7 @@ type (
 func (n *Node) runBackups() {
 	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Meta: n.meta, New: n.clusterScheduler}
 	if b := n.cfg.Backup; b.To != "" {
-		schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7)}
+		schedule := backups.Schedule{Destination: b.To, Open: b.Open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7), Encrypted: b.PassphraseFile != "", Erasures: n.erasures}
 		n.backupJobs.Configured = backups.NewScheduler(schedule, n.backupSource, n.clock.Trusted, n.env.Logger)
 		n.parts.run("backups", n.backupJobs.Configured.Run)
 	}
@@ -41,5 +41,6 @@ func (n *Node) clusterScheduler(s *BackupSchedule) *backups.Scheduler {
 		}
 		return b.Open(ctx, opts)
 	}
-	return backups.NewScheduler(backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep}, n.backupSource, n.clock.Trusted, n.env.Logger)
+	schedule := backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep, Encrypted: b.PassphraseFile != "", Erasures: n.erasures}
+	return backups.NewScheduler(schedule, n.backupSource, n.clock.Trusted, n.env.Logger)
 }

@@ -70,12 +70,14 @@ func (n *Node) newDataJobs() {
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)
-	n.restorer.MarkCopy = n.files.MarkCopy
+	n.restorer.MarkCopy, n.restorer.Erase = n.files.MarkCopy, n.repeatErasure
 	n.restorer.AdaptSettings = func(settings map[string]string, saved time.Time) map[string]string {
 		return retention.Restart(settings, saved, n.clock.Now())
 	}
 
-	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.planner.World, n.router, n.mux, shards.Objects())
+	n.erasures = &backups.Journal{Meta: n.meta, Objects: shards.Objects(), Wall: n.env.Wall}
+	n.restorer.Journal = n.erasures
+	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.erasures, n.planner.World, n.router, n.mux, shards.Objects())
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
 }

@@ -27,6 +27,8 @@ type backupCmd struct {
 	Restore  backupRestoreCmd  `cmd:"" help:"Restore a backup into a cluster in which its apps are absent or empty."`
 	Find     backupFindCmd     `cmd:"" help:"Find the backups that contain data of a user or a conversation."`
 	Prune    backupPruneCmd    `cmd:"" help:"Delete all but a cluster's newest backups."`
+
+	Passphrase backupPassphraseCmd `cmd:"" help:"Change the passphrase of the backups in a location."`
 }
 
 // archiveFlags holds the flags that select a backup location.
@@ -39,6 +41,16 @@ type archiveFlags struct {
 func (a *archiveFlags) open(ctx context.Context, e *env, opts backup.Options) (*backup.Archive, error) {
 	opts.Wall, opts.Say = clock.System, e.say
 	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
+}
+
+// erasureFlags holds the flags that let a restore bring back erased data.
+type erasureFlags struct {
+	BringBack               []string `sep:"none" placeholder:"ID" help:"Restore this user or conversation although it was erased after the backup. Repeatable."`
+	AllowUnreadableErasures bool     `help:"Restore even if the record of later erasures cannot be read."`
+}
+
+func (f *erasureFlags) options(allowMissingShards bool) backup.Options {
+	return backup.Options{AllowMissingShards: allowMissingShards, BringBack: f.BringBack, AllowUnreadableErasures: f.AllowUnreadableErasures}
 }
 
 // forEachBackup calls f for every readable backup, grouped by cluster and oldest first. It then returns the errors of
@@ -144,6 +156,9 @@ func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source
 	if err != nil {
 		return fmt.Errorf("no backup was made: %w", err)
 	}
+	if !archive.Encrypted() {
+		e.say("This backup is not encrypted. For that, use a new location and --passphrase-file.")
+	}
 	return c.print(e, listedOf(m))
 }
 
@@ -218,6 +233,7 @@ type backupRestoreCmd struct {
 	OnlyConversation wire.ConversationID `placeholder:"ID" help:"Restore only this conversation, with its files. Its app may already exist."`
 
 	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
+	erasureFlags
 
 	NewCluster bool   `help:"The cluster is new and empty, and replaces a lost one: also restore the operator keys, the audit log and the backup schedule. The keys that you use now stay valid."`
 	ScheduleTo string `placeholder:"LOCATION" help:"With --new-cluster, schedule backups to this location instead of the old one, as a rehearsal should. \"off\" schedules none."`
@@ -225,7 +241,7 @@ type backupRestoreCmd struct {
 
 // Help returns the extended text for --help.
 func (backupRestoreCmd) Help() string {
-	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\", or in containers --new-cluster.\n\nExample: quorate backup restore /mnt/backups"
+	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. Users and conversations that were erased after the backup are erased again, before clients can use the app. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\", or in containers --new-cluster.\n\nExample: quorate backup restore /mnt/backups"
 }
 
 // Run restores a backup.
@@ -237,7 +253,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	archive, err := c.open(ctx, e, backup.Options{AllowMissingShards: c.AllowMissingShards})
+	archive, err := c.open(ctx, e, c.options(c.AllowMissingShards))
 	if err != nil {
 		return err
 	}
@@ -252,6 +268,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return adviseChoice(err, "--backup")
 	}
+	sayErasures(e, r)
 	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY. \"quorate store keys\" reads lost keys from a node's directory.")
 	e.say(`Files in a bucket still belong to the cluster that made the backup: see "quorate app claim-files --help".`)
 	if c.OnlyConversation == "" && slices.Contains(r.Apps, r.OperatorApp) {
@@ -261,6 +278,10 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 		warnOfReplacedKey(ctx, e, p)
 	}
 	return c.printRestored(e, r)
+}
+
+func sayErasures(e *env, r backup.Restored) {
+	e.say("Erasures repeated, of users and conversations that were erased after this backup: %d.", r.Erasures)
 }
 
 func (c *backupRestoreCmd) checkFlags() error {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -135,7 +136,7 @@ func (c *backupRestoreCmd) restoreSchedule(ctx context.Context, e *env, p profil
 		}
 		return fmt.Errorf("the data is restored, but not the backup schedule: %s.\nCorrect that, and run: %s", userMessage(err), command)
 	}
-	e.say("The cluster is backed up to %s every %s, and keeps %d backups.", oneLine(s.To), s.Every, s.Keep)
+	e.say("The cluster is backed up to %s every %s, and keeps %d backups. They are %s.", oneLine(s.To), s.Every, s.Keep, encryptionOf(cmp.Or(now.Schedule, s)))
 	return nil
 }
 

@@ -140,6 +140,9 @@ func inReadingOrder(s *node.Status, nodes []node.ProcessStatus) []node.ProcessSt
 
 func printNotes(w io.Writer, s *node.Status) {
 	printReclaimable(w, s)
+	if b := s.BackupSchedule; b != nil {
+		fmt.Fprintf(w, "\nBackups go to %s every %s, and are %s.\n", oneLine(b.To), oneLine(b.Every), encryptionOf(b))
+	}
 	if s.UpgradeHeld {
 		fmt.Fprintf(w, "\nThe format level is held at %d. When you no longer need to roll back, run %s.\n", s.FormatLevel, release.EndHoldCommand)
 	}

@@ -19,7 +19,7 @@ type eraseFlags struct {
 
 const eraseHelp = `
 
-The command scans all rows until no match is left. Each node then rewrites its stores, which takes about as long as copying them. Existing backups are not changed: "quorate backup find" lists those that have the data.`
+The command scans all rows until no match is left. Each node then rewrites its stores, which takes about as long as copying them. Existing backups are not changed: "quorate backup find" lists those that have the data. A restore repeats the erasure, in this cluster always, and in another if the location has a schedule or has received a backup since.`
 
 func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text string) error {
 	if !c.Yes {
@@ -37,6 +37,9 @@ func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text
 	if c.JSON {
 		return e.printJSON(proof)
 	}
+	for _, warning := range proof.BackupWarnings {
+		e.say("warning: %s", oneLine(warning))
+	}
 	if proof.OldNodes {
 		e.say("Some nodes run an older release, which leaves quotes and uploads: erase again when all are upgraded.")
 	}
@@ -46,7 +49,7 @@ func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text
 		return err
 	}
 	_, err = fmt.Fprintf(e.stdout, "%d rows were erased; none of the remaining %d has a trace of it; the stores of %s were rewritten\n", proof.Rows, proof.Checked, joined(proof.Purged))
-	e.say(`Existing backups are not changed: "quorate backup find" lists those that have the data.`)
+	e.say(`Existing backups are not changed: "quorate backup find" lists those that have the data. A location without a schedule learns of the erasure from its next backup.`)
 	return err
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"os"
 	"path/filepath"
 
 	"github.com/quorate/quorate/node"
@@ -23,7 +24,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	s := now.Schedule
 	if s == nil {
-		s = adaptSchedule(e, progress.Schedule, c.Backup, c.PassphraseFile)
+		s = adaptSchedule(e, progress.Schedule, c.Backup, c.schedulePassphraseFile())
 	}
 	switch {
 	case s.To == "":
@@ -36,6 +37,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 		if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
+		s = cmp.Or(now.Schedule, s) // it may have inherited a passphrase file
 	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {
 		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
 	}
@@ -43,7 +45,17 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 		progress.Schedule = nil
 		err = progress.store(c.Dir)
 	}
-	return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), err
+	return fmt.Sprintf("every %s to %s, keeping %d, %s", s.Every, oneLine(s.To), s.Keep, encryptionOf(s)), err
+}
+
+// schedulePassphraseFile returns the passphrase file for a new schedule. After a restore, that is the one which opened
+// the backup, even if it came from the environment.
+func (c *upCmd) schedulePassphraseFile() string {
+	if path := os.Getenv("QUORATE_PASSPHRASE_FILE"); c.PassphraseFile == "" && c.Restore != "" && path != "" {
+		absolute, _ := filepath.Abs(path) // the restore has read it
+		return absolute
+	}
+	return c.PassphraseFile
 }
 
 // adaptSchedule applies a location and a passphrase file, which may be empty, to the restored schedule. If that is nil,

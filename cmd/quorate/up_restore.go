@@ -24,7 +24,8 @@ type upRecovery struct {
 	Cluster            string `placeholder:"NAME" help:"The cluster to restore, if the location has the backups of several."`
 	BackupID           string `name:"backup-id" placeholder:"ID" help:"The backup to restore, instead of the newest."`
 	AllowMissingShards bool   `help:"Restore the backup even if it lacks shards."`
-	DiskLost           bool   `help:"This node's data is lost: copy everything from the other nodes. If its directory is empty, add --name and --join."`
+	erasureFlags
+	DiskLost bool `help:"This node's data is lost: copy everything from the other nodes. If its directory is empty, add --name and --join."`
 }
 
 // maxBackupAge is the greatest plausible age of the newest backup. If that backup is older, either the location is an
@@ -70,6 +71,8 @@ func (c *upCmd) checkRecoveryFlags() error {
 		return misused("--restore creates a new cluster, so it cannot be used with --join or --disk-lost: a server that joins gets its data from the others")
 	case c.Restore == "" && (c.Cluster+c.BackupID != "" || c.AllowMissingShards):
 		return misused("--cluster, --backup-id and --allow-missing-shards need --restore")
+	case c.Restore == "" && (len(c.BringBack) > 0 || c.AllowUnreadableErasures):
+		return misused("--bring-back and --allow-unreadable-erasures need --restore")
 	case c.PassphraseFile != "" && c.Restore+c.Backup == "":
 		return misused("--passphrase-file needs --backup or --restore")
 	default:
@@ -79,7 +82,7 @@ func (c *upCmd) checkRecoveryFlags() error {
 
 func (c *upCmd) openArchive(ctx context.Context, e *env, location string) (*backup.Archive, error) {
 	a := archiveFlags{Dir: location, PassphraseFile: cmp.Or(c.PassphraseFile, os.Getenv("QUORATE_PASSPHRASE_FILE"))}
-	return a.open(ctx, e, backup.Options{AllowMissingShards: c.AllowMissingShards})
+	return a.open(ctx, e, c.options(c.AllowMissingShards))
 }
 
 // chooseBackup returns the backup for a new cluster, or nil without --restore.
@@ -230,6 +233,7 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 	r, err := archive.Recover(ctx, to, m)
 	if err == nil {
 		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
+		sayErasures(e, r)
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
 		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, run "quorate app claim-files APP", so that this cluster may delete files.`)
 		for i := range m.Apps {

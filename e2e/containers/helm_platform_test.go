@@ -28,6 +28,8 @@ func TestHelmPlatformValues(t *testing.T) {
 		has, lack []string
 	}{
 		{storage, []string{`"runAsUser":10001`, `"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"ScheduleAnyway"`, "automountServiceAccountToken: false"}, []string{"serviceAccountName", "PASSPHRASE"}},
+		{storage + "--set backup.passphraseSecret=p", []string{"QUORATE_PASSPHRASE_FILE"}, []string{"QUORATE_BACKUP_"}},
+		{storage + "--set backup.passphraseSecret=p,storage.env.QUORATE_BACKUP_TO=s3://b/c", []string{"QUORATE_BACKUP_PASSPHRASE_FILE, value: /etc/quorate/backup/passphrase"}, nil},
 		{storage + "--set fixedUserIDs=false", []string{`"runAsNonRoot":true`}, []string{"10001"}},
 		{storage + "--set storage.onePerMachine=false", nil, []string{"kubernetes.io/hostname"}},
 		{storage + platform, []string{

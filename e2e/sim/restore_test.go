@@ -24,12 +24,15 @@ import (
 const (
 	savedApp                          = "app-of-another-cluster"
 	savedConversations, savedMessages = 6, 4
+	erasedUser                        = "cyril"
 )
 
 // saved is the backup of another cluster, which is restored while things go wrong. Nil: there is none.
 type saved struct {
 	archive       *backup.Archive
+	id            string // of the backup; erasedUser was erased after it
 	conversations []wire.ConversationID
+	withErased    wire.ConversationID // has only the erased user's messages
 	dice          *dice
 }
 
@@ -49,19 +52,41 @@ func backUpAnother(t *testing.T, of plan, seed uint64) *saved {
 	s.awaitServing()
 	ann := s.client(s.nodes[0], "ann", ofSavedApp)
 	defer func() { _ = ann.Close() }()
+	cy := s.client(s.nodes[0], erasedUser, ofSavedApp)
 	for range savedConversations {
 		id := s.conversation(ann, "ben")
 		s.say(ann, id, savedMessages, 1)
 		b.conversations = append(b.conversations, id)
 	}
+	b.withErased = s.conversation(cy, "ben")
+	s.say(cy, b.withErased, savedMessages, 1)
+	_ = cy.Close()
 	var err error
 	if b.archive, err = backup.Open(s.ctx, backup.Directory{FS: vfs.NewMem(), Path: "/backups"}, backup.Options{Wall: time.Now, Make: true, Say: t.Logf}); err == nil {
-		_, err = b.archive.Create(s.ctx, s.remote(b.dice))
+		err = b.backUpAndErase(s)
 	}
 	if err != nil {
 		t.Fatalf("back up: %v", err)
 	}
 	return b
+}
+
+// backUpAndErase makes the backup, erases a user, and makes a second backup, which records the erasure.
+func (b *saved) backUpAndErase(s *stage) error {
+	remote := s.remote(b.dice)
+	m, err := b.archive.Create(s.ctx, remote)
+	if err != nil {
+		return err
+	}
+	b.id = m.ID
+	if _, err := remote(s.ctx, "/v1/app/erase", func(w io.Writer) error {
+		_, err := fmt.Fprintf(w, `{"user":%q}`, erasedUser)
+		return err
+	}); err != nil {
+		return err
+	}
+	_, err = b.archive.Create(s.ctx, remote)
+	return err
 }
 
 // remote asks again as the command does. It dawdles, so that faults fall between the steps.
@@ -89,7 +114,7 @@ func (b *saved) restore(ctx context.Context, w *world) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, w.plan.trouble+restsWithin)
 	defer cancel()
-	done, err := b.archive.Restore(ctx, w.remote(b.dice), backup.Wanted{})
+	done, err := b.archive.Restore(ctx, w.remote(b.dice), backup.Wanted{Backup: b.id})
 	if w.rec.Note("", "the operator has restored %+v", done); err != nil {
 		w.problem("A14: restore: %v", err)
 	}
@@ -102,6 +127,10 @@ func (b *saved) check(s *stage) {
 	}
 	ben, eve := s.client(s.nodes[0], "ben", ofSavedApp), s.client(s.nodes[1], "eve", ofSavedApp)
 	defer func() { _, _ = ben.Close(), eve.Close() }()
+	page, err := ben.Conversation(b.withErased).History(s.ctx, client.Range{Strong: true})
+	if err != nil || slices.ContainsFunc(page.Messages, func(m client.Message) bool { return m.From == erasedUser || len(m.Body) > 0 }) {
+		s.problem("the restore has brought back an erased user: %+v, %v", page, err)
+	}
 	for _, id := range b.conversations {
 		s.say(ben, id, 1, 1)
 		var got []string

@@ -8,7 +8,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -29,6 +28,7 @@ var ErrNone = errors.New("there is no backup")
 type Archive struct {
 	location Place
 	opts     Options
+	keys     []byte      // the source of cipher and nameKey
 	cipher   cipher.AEAD // nil if the archive is not encrypted
 	nameKey  []byte      // the HMAC key for chunk names
 	warned   sync.Map    // names of the damaged files that were already reported; avoids repeated warnings when a restore reads a file again
@@ -43,6 +43,10 @@ type Options struct {
 	Make bool
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
+	// AllowUnreadableErasures permits a restore although it cannot tell what was erased after the backup.
+	AllowUnreadableErasures bool
+	// BringBack lists the ids of users and conversations whose erasures a restore does not repeat.
+	BringBack []string
 	// KeepFor is how long new backups are meant to be kept. The archive records this value in [Manifest.KeepFor], but
 	// does not enforce it.
 	KeepFor time.Duration
@@ -65,23 +69,21 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 	}
 	opts.Cache = cmp.Or(opts.Cache, new(Cache))
 	a := &Archive{location: place, opts: opts}
-	text, _, err := a.load(ctx, keyName)
-	if errors.Is(err, fs.ErrNotExist) {
+	switch key, err := a.readKey(ctx); {
+	case errors.Is(err, fs.ErrNotExist):
 		return a, a.initialize(ctx)
-	}
-	var key keyFile
-	if err == nil {
-		err = json.Unmarshal(text, &key)
-	}
-	switch {
 	case err != nil:
-		return nil, fmt.Errorf("read the file %s: %w", keyName, err)
+		return nil, err
 	case key.Salt == nil && opts.Passphrase != "":
 		return nil, errors.New("these backups are not encrypted: omit the passphrase, or use another location for encrypted backups")
 	case key.Salt != nil && opts.Passphrase == "":
 		return nil, ErrEncrypted
-	case key.Salt != nil && !hmac.Equal(a.deriveKeys(key.Salt), key.Check):
-		return nil, errors.New("wrong passphrase for these backups")
+	case key.Salt != nil:
+		keys, err := key.unlock(opts.Passphrase)
+		if err != nil {
+			return nil, err
+		}
+		a.useKeys(keys)
 	}
 	return a, nil
 }
@@ -100,10 +102,11 @@ func (a *Archive) initialize(ctx context.Context) error {
 	var key keyFile
 	if a.opts.Passphrase != "" {
 		key.Salt = []byte(rand.Text())
-		key.Check = a.deriveKeys(key.Salt)
+		keys, check := deriveKeys(a.opts.Passphrase, key.Salt)
+		key.Check = check
+		a.useKeys(keys)
 	}
-	text, _ := json.Marshal(key) // never fails
-	return a.location.Put(ctx, keyName, encodeParity(text))
+	return a.writeKey(ctx, &key)
 }
 
 // load reads a file and removes its parity encoding, without decrypting it. The result `repaired` is true if the parity

@@ -6,10 +6,12 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/url"
 	"time"
 
+	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/wire"
 )
@@ -70,6 +72,22 @@ func (r Remote) Finish(ctx context.Context, at, previous time.Time) {
 // Step implements Target.
 func (r Remote) Step(ctx context.Context, s Step) error {
 	return discardResponse(r(ctx, PathStep, asJSON(s)))
+}
+
+var _ erasureKeeper = Remote(nil)
+
+// check implements erasureKeeper. An older node responds with an empty object.
+func (r Remote) check(ctx context.Context, s Step) ([]erased.Record, error) {
+	response, err := r(ctx, PathStep, asJSON(s))
+	if err != nil {
+		return nil, err
+	}
+	var known erased.List
+	err = json.NewDecoder(response).Decode(&known)
+	if err = errors.Join(err, discardResponse(response, nil)); err != nil {
+		return nil, fmt.Errorf("read the cluster's erasures: %w", err)
+	}
+	return known.Erasures, nil
 }
 
 // Rows implements Target.

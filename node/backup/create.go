@@ -14,6 +14,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/wire"
 )
@@ -50,6 +51,9 @@ type creation struct {
 	have         map[string]bool // the names of the chunks that the location already has
 	lastProgress time.Time
 
+	earlier  *Inventory      // what the location held when the backup began
+	erasures []erased.Record // those that an earlier backup predates
+
 	chunks  *batch
 	hasData bool // some row holds real data of an app; see [Catalog.isData]
 }
@@ -72,7 +76,11 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.earlier = inventory
 	previous, err := c.copyShards(ctx, from, inventory)
+	if err == nil {
+		err = c.writeErasures(ctx, c.erasures, true)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -208,6 +216,9 @@ func (c *creation) copyShard(ctx context.Context, r io.Reader, s *Shard) error {
 			entries = append(entries, content...)
 		default:
 			err = EachRow(content, func(key, value []byte) (err error) {
+				if err := c.noteErasure(key, value); err != nil {
+					return err
+				}
 				c.noteFile(key, value)
 				c.hasData = c.hasData || c.m.isData(key, value)
 				// Whether a chunk ends here depends only on this row, unless the chunk has grown too large. So a change

@@ -4,8 +4,10 @@ import (
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
+	"crypto/hmac"
 	"crypto/pbkdf2"
 	"crypto/sha512"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -18,20 +20,74 @@ const keyRounds = 600_000 // of PBKDF2 with SHA-512
 // ErrEncrypted is the cause when encrypted backups are opened without a passphrase.
 var ErrEncrypted = errors.New("these backups are encrypted, and no passphrase was given")
 
+// ErrWrongPassphrase is the cause when a passphrase does not open encrypted backups.
+var ErrWrongPassphrase = errors.New("wrong passphrase for these backups")
+
+// The output of [deriveKeys] has an AES key, an HMAC key for the names of chunks, and a check value.
+const cipherKeyBytes, keysBytes = 32, 56
+
 // keyFile is the content of the file "key".
+//
+// A new archive derives its keys from the passphrase, and has Check. After a change of the passphrase it has Wrapped
+// instead. Release 0.5.0 and earlier then refuse every passphrase, so they never write with the wrong keys.
 type keyFile struct {
 	Salt  []byte `json:"salt,omitempty"`  // empty if the archive is not encrypted
 	Check []byte `json:"check,omitempty"` // derived together with the keys; verifies the passphrase
+	// Wrapped has the archive's keys, encrypted once for each valid passphrase.
+	Wrapped [][]byte `json:"wrapped,omitempty"`
 }
 
-// deriveKeys derives the archive's keys from the passphrase, and returns the check value. The ignored errors cannot
-// occur with these key sizes.
-func (a *Archive) deriveKeys(salt []byte) (check []byte) {
-	keys, _ := pbkdf2.Key(sha512.New, a.opts.Passphrase, salt, keyRounds, sha512.Size)
-	block, _ := aes.NewCipher(keys[:32])
-	a.cipher, _ = cipher.NewGCMWithRandomNonce(block)
-	a.nameKey = keys[32:56]
-	return keys[56:]
+// deriveKeys returns the keys and the check value for a passphrase.
+func deriveKeys(passphrase string, salt []byte) (keys, check []byte) {
+	derived, _ := pbkdf2.Key(sha512.New, passphrase, salt, keyRounds, sha512.Size) // never fails with this size
+	return derived[:keysBytes], derived[keysBytes:]
+}
+
+// cipherOf returns the cipher for keys from [deriveKeys]. The ignored errors cannot occur with this key size.
+func cipherOf(keys []byte) cipher.AEAD {
+	block, _ := aes.NewCipher(keys[:cipherKeyBytes])
+	aead, _ := cipher.NewGCMWithRandomNonce(block)
+	return aead
+}
+
+// wrap lets a passphrase unlock the archive's keys.
+func (k *keyFile) wrap(keys []byte, passphrase string) {
+	derived, _ := deriveKeys(passphrase, k.Salt)
+	k.Wrapped = append(k.Wrapped, cipherOf(derived).Seal(nil, nil, keys, []byte(keyName)))
+}
+
+// unlock returns the archive's keys.
+func (k *keyFile) unlock(passphrase string) ([]byte, error) {
+	derived, check := deriveKeys(passphrase, k.Salt)
+	if hmac.Equal(check, k.Check) {
+		return derived, nil
+	}
+	for _, wrapped := range k.Wrapped {
+		if keys, err := cipherOf(derived).Open(nil, nil, wrapped, []byte(keyName)); err == nil && len(keys) == keysBytes {
+			return keys, nil
+		}
+	}
+	return nil, ErrWrongPassphrase
+}
+
+func (a *Archive) useKeys(keys []byte) {
+	a.keys, a.cipher, a.nameKey = keys, cipherOf(keys), keys[cipherKeyBytes:]
+}
+
+func (a *Archive) readKey(ctx context.Context) (key keyFile, _ error) {
+	text, _, err := a.load(ctx, keyName)
+	if err == nil {
+		err = json.Unmarshal(text, &key)
+	}
+	if err != nil {
+		return key, fmt.Errorf("read the file %s: %w", keyName, err)
+	}
+	return key, nil
+}
+
+func (a *Archive) writeKey(ctx context.Context, key *keyFile) error {
+	text, _ := json.Marshal(key) // never fails
+	return a.location.Put(ctx, keyName, encodeParity(text))
 }
 
 // write compresses data, encrypts it if the archive is encrypted, and stores it with parity. It returns the size of the

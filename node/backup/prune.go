@@ -34,8 +34,8 @@ func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
 	return a.PruneCluster(ctx, Retention{Keep: max(keep, 1), Now: a.opts.Wall()})
 }
 
-// PruneCluster deletes the older backups of one cluster, and the chunks that no other backup needs. It returns the IDs
-// of the deleted backups. It deletes nothing unless it can read every manifest in the location.
+// PruneCluster deletes the older backups of one cluster, and the chunks and erasures that no other backup needs. It
+// returns the IDs of the deleted backups. It deletes nothing unless it can read every manifest in the location.
 func (a *Archive) PruneCluster(ctx context.Context, r Retention) ([]string, error) {
 	lease, err := a.acquire(ctx, pruneLeaseDir, createLeaseDir)
 	if err != nil {
@@ -57,7 +57,10 @@ func (a *Archive) PruneCluster(ctx context.Context, r Retention) ([]string, erro
 			return nil, err
 		}
 	}
-	return p.old, nil
+	if err := lease.check(ctx); err != nil {
+		return nil, err
+	}
+	return p.old, a.pruneErasures(ctx)
 }
 
 // pruning is the plan of one prune.

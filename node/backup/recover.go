@@ -47,7 +47,7 @@ func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 func (a *Archive) Recover(ctx context.Context, to Target, m *Manifest) (Restored, error) {
 	r := &restoration{Archive: a, to: to, m: m}
 	r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, m, f) }
-	err := r.load(ctx, r.restoreOperatorKeys, r.restoreSSO, r.restoreAuditLog)
+	err := r.load(ctx, r.restoreOperatorKeys, r.restoreSSO, r.restoreAuditLog, r.repeatErasures)
 	return r.done, err
 }
 

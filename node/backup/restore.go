@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -39,6 +40,9 @@ type Step struct {
 	// Empty is true if the backup has no data of the app, and therefore refers to none of the app's files.
 	Empty bool `json:"empty,omitempty"`
 
+	// Erasures are for StepErase and StepPurge. StepCheck and StepBegin have the first of the app's, once it is known.
+	Erasures []state.Erasure `json:"erasures,omitempty"`
+
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
 	SSO          *cluster.SSO          `json:"sso,omitempty"`           // for StepOperatorKeys
 	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
@@ -50,6 +54,8 @@ const (
 	StepBegin    = "begin"
 	StepMembers  = "members"  // rebuilds the users' lists of conversations
 	StepSettings = "settings" // restores the cluster's settings; the field App is unused
+	StepErase    = "erase"    // repeats erasures in the restored rows
+	StepPurge    = "purge"    // removes what those erasures have deleted from the disks
 	StepEnd      = "end"
 
 	// Only a new cluster accepts these two steps, between StepBegin and StepEnd. The field App is unused.
@@ -77,6 +83,8 @@ type Restored struct {
 	Apps   []wire.AppID `json:"apps"`
 	Rows   int          `json:"rows"`
 	Files  int          `json:"files"`
+	// Erasures counts the users and conversations in the backup that were erased after it, and now again.
+	Erasures int `json:"erasures"`
 
 	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // the shards that the backup lacks
 
@@ -94,7 +102,8 @@ type restoration struct {
 	rows func(f func(key, value []byte) error) error // calls f for each row to restore
 	done Restored
 
-	empty map[wire.AppID]bool // see [Step.Empty]
+	empty    map[wire.AppID]bool // see [Step.Empty]
+	erasures []state.Erasure     // those that the restore repeats
 }
 
 // Restore restores a backup into a cluster. Repeating the call completes an interrupted restore.
@@ -110,7 +119,7 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 		r.rows = past.rows
 	}
 	if err == nil {
-		err = r.load(ctx, r.step(StepEnd))
+		err = r.load(ctx, r.repeatErasures, r.step(StepEnd))
 	}
 	return r.done, err
 }
@@ -118,7 +127,7 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 // load restores the apps' data, and then runs the given final steps.
 func (r *restoration) load(ctx context.Context, last ...func(context.Context) error) error {
 	for _, step := range append([]func(context.Context) error{
-		r.checkMissing, r.chooseApps, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.restoreFiles, r.restoreRows, r.rebuildChatLists, r.restoreSettings,
+		r.checkMissing, r.chooseApps, r.checkTarget, r.warnOfRevokedKeys, r.step(StepBegin), r.restoreFiles, r.restoreRows, r.rebuildChatLists, r.restoreSettings,
 	}, last...) {
 		if err := step(ctx); err != nil {
 			return err
@@ -180,29 +189,42 @@ func (r *restoration) chooseApps(context.Context) error {
 
 // step returns a function that sends one kind of [Step] for each selected app. The caller's app comes last.
 func (r *restoration) step(do string) func(context.Context) error {
-	return func(ctx context.Context) error {
-		name := "backup " + r.m.ID
-		if !r.Until.IsZero() {
-			name = "the state at " + r.Until.UTC().Format(time.RFC3339Nano)
-		}
-		if r.Conversation != "" {
-			name = fmt.Sprintf("conversation %s of %s", r.Conversation, name)
-		}
-		apps := r.m.Apps
-		if i := slices.IndexFunc(apps, func(a cluster.App) bool { return a.ID == r.Caller }); i >= 0 {
-			apps = slices.Concat(apps[:i], apps[i+1:], apps[i:i+1])
-		}
-		for _, app := range apps {
-			if !slices.Contains(r.done.Apps, app.ID) {
-				continue
-			}
-			s := Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation, Cluster: r.m.Cluster, Disks: r.m.Disks, Empty: r.empty[app.ID]}
-			if err := r.to.Step(ctx, s); err != nil {
-				return err
-			}
-		}
-		return nil
+	return func(ctx context.Context) error { return r.sendEach(ctx, do, r.to.Step) }
+}
+
+func (r *restoration) sendEach(ctx context.Context, do string, send func(context.Context, Step) error) error {
+	apps := r.m.Apps
+	if i := slices.IndexFunc(apps, func(a cluster.App) bool { return a.ID == r.Caller }); i >= 0 {
+		apps = slices.Concat(apps[:i], apps[i+1:], apps[i:i+1])
 	}
+	for _, app := range apps {
+		if !slices.Contains(r.done.Apps, app.ID) {
+			continue
+		}
+		if err := send(ctx, r.stepFor(do, app)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stepFor returns a step for one app.
+func (r *restoration) stepFor(do string, app cluster.App) Step {
+	name := "backup " + r.m.ID
+	if !r.Until.IsZero() {
+		name = "the state at " + r.Until.UTC().Format(time.RFC3339Nano)
+	}
+	if r.Conversation != "" {
+		name = fmt.Sprintf("conversation %s of %s", r.Conversation, name)
+	}
+	s := Step{Do: do, Name: name, Level: r.m.Level, App: app, Conversation: r.Conversation, Cluster: r.m.Cluster, Disks: r.m.Disks, Empty: r.empty[app.ID]}
+	if erasures := r.erasuresOf(app.ID); len(erasures) > 0 {
+		s.Level = max(s.Level, erased.Level) // an older node would ignore StepErase
+		if do == StepCheck || do == StepBegin {
+			s.Erasures = erasures[:1]
+		}
+	}
+	return s
 }
 
 // rebuildChatLists repairs the users' conversation lists if the backup was made from stopped nodes. In such a backup, a
@@ -273,6 +295,12 @@ func (r *restoration) restoreRows(ctx context.Context) error {
 	return nil
 }
 
+// selects reports whether a row belongs to the wanted apps and conversation.
+func (r *restoration) selects(o *state.RowOwner) bool {
+	_, chosen := slices.BinarySearch(r.done.Apps, o.App)
+	return chosen && (r.Conversation == "" || r.Conversation.Includes(o.Conversation))
+}
+
 // sendPass sends the rows that belong to one pass, in key order for each app. The rows are restored in several passes,
 // because some rows make a conversation visible or trigger work. Those rows must arrive after all other rows.
 func (r *restoration) sendPass(ctx context.Context, pass int) error {
@@ -292,7 +320,7 @@ func (r *restoration) sendPass(ctx context.Context, pass int) error {
 	}
 	err := r.rows(func(key, value []byte) error {
 		o, ok := state.OwnerOf(key)
-		if _, chosen := slices.BinarySearch(r.done.Apps, o.App); !ok || !chosen || o.Pass() != pass || r.Conversation != "" && !r.Conversation.Includes(o.Conversation) {
+		if !ok || !r.selects(&o) || o.Pass() != pass {
 			return nil
 		}
 		waiting[o.App] = AppendRow(waiting[o.App], key, value)

@@ -56,7 +56,21 @@ func (a *Archive) Verify(ctx context.Context, repair bool) (Verified, error) {
 			return v.Verified, err
 		}
 	}
-	return v.Verified, nil
+	err = v.erasures(ctx)
+	return v.Verified, err
+}
+
+// erasures checks the records of erasures. A repair keeps one that is lost, so that a restore still warns of it.
+func (v *verification) erasures(ctx context.Context) error {
+	names, err := v.erasureNames(ctx)
+	for i := 0; err == nil && i < len(names); i++ {
+		var state string
+		if _, state, err = v.check(ctx, names[i]); state != "" {
+			v.Damaged = append(v.Damaged, &Damage{File: names[i], Of: "the erasures", State: state})
+		}
+		v.Files++
+	}
+	return err
 }
 
 func (v *verification) backup(ctx context.Context, id string) error {

@@ -1163,6 +1163,8 @@ class Erased(TypedDict, total=False):
     """The proof of an erasure."""
     app: Required[str]
     """The app's id."""
+    backup_warnings: list[str]
+    """Why the restore of a backup might not repeat this erasure."""
     checked: Required[int]
     """Rows of the app that the last scan read without finding a match."""
     conversation: str

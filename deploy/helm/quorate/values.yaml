@@ -29,7 +29,8 @@ podSecurityContext: {}
 
 backup:
   # A Secret with the key "passphrase". Storage pods get it as /etc/quorate/backup/passphrase: name that file
-  # in "quorate backup schedule --passphrase-file". The other backup commands use it by themselves.
+  # in "quorate backup schedule --passphrase-file". The other backup commands use it by themselves, and so does
+  # a schedule that QUORATE_BACKUP_TO sets in env or storage.env.
   passphraseSecret: ""
 
 storage:

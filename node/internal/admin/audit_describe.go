@@ -158,5 +158,5 @@ func describeSchedule(body []byte, q *audit.Request) {
 		schedule.To = "(hidden)"
 	}
 	q.Target = q.Target.With("to", schedule.To)
-	fields("every", "keep", "nodes")(body, q)
+	fields("every", "keep", "nodes", "unencrypted")(body, q)
 }

@@ -67,9 +67,18 @@ func (h *BackupSchedule) call(ctx context.Context, to wire.NodeID, request backu
 }
 
 func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
-	schedule := adminapi.BackupSchedule{Every: "24h", Keep: 7}
-	if !httpjson.Read(rw, r, &schedule) || !needLevel(rw, h.meta.Table(), consoleLevel) {
+	request := adminapi.NewBackupSchedule{BackupSchedule: adminapi.BackupSchedule{Every: "24h", Keep: 7}}
+	if !httpjson.Read(rw, r, &request) || !h.refresh(rw, r) {
 		return
+	}
+	schedule, inherited := request.BackupSchedule, ""
+	switch last := backups.PassphraseFile(h.meta.Table()); {
+	case request.Unencrypted && schedule.PassphraseFile != "":
+		httpjson.Error(rw, http.StatusBadRequest, errors.New("an unencrypted schedule cannot have a passphrase file"))
+		return
+	case !request.Unencrypted && schedule.PassphraseFile == "" && last != "":
+		schedule.PassphraseFile = last
+		inherited = fmt.Sprintf(`. The schedule keeps the passphrase file %s, unless you name another, or ask for unencrypted backups with --unencrypted ("unencrypted":true)`, last)
 	}
 	command, err := backups.StoreSchedule(h.meta.Table(), &schedule)
 	if err != nil {
@@ -85,7 +94,7 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s did not check the location: try again, or name other nodes (%w)", id, err))
 			return
 		case response.Error != "":
-			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s cannot use the location: %s", id, response.Error))
+			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s cannot use the location: %s%s", id, response.Error, inherited))
 			return
 		}
 	}
@@ -95,7 +104,25 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 }
 
 func (h *BackupSchedule) remove(rw http.ResponseWriter, r *http.Request) {
-	if needLevel(rw, h.meta.Table(), consoleLevel) && proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: backups.SettingSchedule}) {
-		h.list(rw, r)
+	if !h.refresh(rw, r) {
+		return
 	}
+	for _, command := range backups.RemoveSchedule(h.meta.Table()) {
+		if !proposeMeta(rw, r, h.meta, command) {
+			return
+		}
+	}
+	h.list(rw, r)
+}
+
+// refresh prepares a change. It brings the metadata up to date, because an outdated copy might lack the passphrase file.
+// It responds and returns false if the schedule cannot be changed now.
+func (h *BackupSchedule) refresh(rw http.ResponseWriter, r *http.Request) bool {
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	if err := h.meta.Refresh(ctx); err != nil {
+		unavailable(rw, err)
+		return false
+	}
+	return needLevel(rw, h.meta.Table(), consoleLevel)
 }

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -21,7 +22,7 @@ const (
 	// of a file.
 	restoreTimeout = time.Minute
 	// replayTimeout bounds the replay of memberships. That step of a restore adds each of the app's conversations to
-	// the conversation lists of its members.
+	// the conversation lists of its members. It also bounds the steps that repeat erasures.
 	replayTimeout = 6 * time.Hour
 	// streamIdleTimeout is how long a client may take to read one MiB of a long response.
 	streamIdleTimeout = 2 * time.Minute
@@ -31,6 +32,8 @@ const (
 type Restorer interface {
 	// Step begins, continues or ends a restore.
 	Step(ctx context.Context, s *backup.Step) error
+	// Erasures returns the cluster's records of the erasures in an app, even if the app has been deleted.
+	Erasures(ctx context.Context, app wire.AppID) ([]erased.Record, error)
 	// Begun returns an error unless a restore of the app is in progress.
 	Begun(ctx context.Context, app wire.AppID) error
 	// Rows writes a batch of the app's rows. The batch is encoded as one frame of the backup stream.
@@ -102,12 +105,17 @@ func (h *Backups) restoreStep(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	timeout := restoreTimeout
-	if s.Do == backup.StepMembers {
+	if s.Do == backup.StepMembers || s.Do == backup.StepErase || s.Do == backup.StepPurge {
 		timeout = replayTimeout
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	respondIdempotent(rw, struct{}{}, h.restorer.Step(ctx, &s))
+	var known erased.List
+	err := h.restorer.Step(ctx, &s)
+	if err == nil && s.Do == backup.StepCheck {
+		known.Erasures, err = h.restorer.Erasures(ctx, s.App.ID)
+	}
+	respondIdempotent(rw, known, err)
 }
 
 func (h *Backups) restoreRows(rw http.ResponseWriter, r *http.Request) {

@@ -83,6 +83,10 @@ spec:
             {{- end }}
             {{- if $passphrase }}
             - {name: QUORATE_PASSPHRASE_FILE, value: /etc/quorate/backup/passphrase}
+            {{- $env := mergeOverwrite (dict) .Values.env .Values.storage.env }}
+            {{- if and $env.QUORATE_BACKUP_TO (not (hasKey $env "QUORATE_BACKUP_PASSPHRASE_FILE")) }}
+            - {name: QUORATE_BACKUP_PASSPHRASE_FILE, value: /etc/quorate/backup/passphrase}
+            {{- end }}
             {{- end }}
             {{- include "quorate.items" (list 12 .Values.storage.extraEnv) }}
           lifecycle:

@@ -15,6 +15,13 @@ type BackupSchedule struct {
 	Nodes          []wire.NodeID `json:"nodes,omitempty"`           // the nodes that make the backups; default: the first three by name
 }
 
+// NewBackupSchedule is the request that replaces the schedule. Without a passphrase file, the new schedule keeps that of
+// the last one, unless Unencrypted is true.
+type NewBackupSchedule struct {
+	BackupSchedule
+	Unencrypted bool `json:"unencrypted,omitempty"`
+}
+
 // Backups is the state of a cluster's scheduled backups.
 type Backups struct {
 	Schedule *BackupSchedule `json:"schedule,omitempty"`
@@ -30,6 +37,7 @@ type BackupJob struct {
 	To           string `json:"to"`
 	EverySeconds int64  `json:"every_seconds"`
 	Keep         int    `json:"keep"`
+	Encrypted    *bool  `json:"encrypted,omitempty"` // nil from release 0.5.0 and earlier
 	Running      bool   `json:"running,omitempty"`
 	Error        string `json:"error,omitempty"` // the error of the last attempt
 	// Backups lists the cluster's 100 newest backups in the location, newest first, as of the last attempt.

@@ -37,6 +37,9 @@ type Status struct {
 	FormatLevel uint32 `json:"format_level,omitempty"`
 	UpgradeHeld bool   `json:"upgrade_held,omitempty"`
 
+	// BackupSchedule is the cluster's schedule, for operators only. It does not cover those in the nodes' configurations.
+	BackupSchedule *BackupSchedule `json:"backup_schedule,omitempty"`
+
 	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
 	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }

@@ -18,6 +18,9 @@ import (
 // SettingSchedule is the cluster setting that holds an [adminapi.BackupSchedule] as JSON.
 const SettingSchedule = backup.SettingSchedule
 
+// settingPassphraseFile is the cluster setting that remembers the passphrase file of a removed schedule.
+const settingPassphraseFile = "backup.passphrase-file"
+
 // defaultWriters is how many nodes make backups if the schedule names no nodes. If the backups go to a local disk, each
 // of these nodes reads all data. So the number must not grow with the cluster.
 const defaultWriters = 3
@@ -29,6 +32,20 @@ func StoredSchedule(table *cluster.Table) *adminapi.BackupSchedule {
 		return nil
 	}
 	return &s
+}
+
+// PassphraseFile returns the passphrase file of the cluster's schedule, or of the last one that it had. A new schedule
+// inherits it, so that backups become unencrypted only on request.
+func PassphraseFile(table *cluster.Table) string {
+	if s := StoredSchedule(table); s != nil {
+		return s.PassphraseFile
+	}
+	return table.Setting(settingPassphraseFile)
+}
+
+// RemoveSchedule returns the commands that remove the schedule, in order. They may be repeated.
+func RemoveSchedule(table *cluster.Table) []cluster.PutSetting {
+	return []cluster.PutSetting{{Key: settingPassphraseFile, Value: PassphraseFile(table)}, {Key: SettingSchedule}}
 }
 
 // StoreSchedule validates a schedule, and returns the command that stores it.

@@ -3,7 +3,8 @@
 //
 // A [Source] streams a consistent snapshot of all shards, which their leaders provide through
 // [ServeShard]. A [Scheduler] writes such snapshots to an archive at intervals. A [Restorer] writes
-// the rows of an archive back.
+// the rows of an archive back. A [Journal] lists the erasures, which schedulers copy to their archives,
+// so that a restore can repeat them.
 //
 // Invariants:
 //

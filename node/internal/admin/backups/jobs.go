@@ -23,12 +23,14 @@ const checkTimeout = 6 * time.Second
 type Request struct {
 	Check *adminapi.BackupSchedule `json:"check,omitempty"` // test this schedule's location
 	Start bool                     `json:"start,omitempty"` // begin a backup
+	// Erasures makes the node copy the erasures to its locations.
+	Erasures bool `json:"erasures,omitempty"`
 }
 
 // Response is the answer to a [Request].
 type Response struct {
 	Jobs  []adminapi.BackupJob `json:"jobs,omitempty"`
-	Error string               `json:"error,omitempty"` // why the check failed
+	Error string               `json:"error,omitempty"` // why the check, or the copying of erasures, failed
 }
 
 // Jobs holds a node's two possible schedulers: one for the schedule in its configuration, and one for the cluster's
@@ -96,8 +98,24 @@ func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) 
 // Scheduled reports whether this node has a schedule.
 func (j *Jobs) Scheduled() bool { return len(j.schedulers()) > 0 }
 
+// Unencrypted returns the locations to which this node writes backups without a passphrase.
+func (j *Jobs) Unencrypted() (locations []string) {
+	for _, s := range j.schedulers() {
+		if !s.schedule.Encrypted {
+			locations = append(locations, s.schedule.Destination)
+		}
+	}
+	return locations
+}
+
 // Serve handles a [Request] from the node that received the admin API call.
 func (j *Jobs) Serve(ctx context.Context, request Request) (response Response) {
+	if request.Erasures {
+		if err := j.recordErasures(ctx); err != nil {
+			response.Error = err.Error()
+		}
+		return response
+	}
 	if request.Check != nil {
 		if err := j.check(ctx, j.New(request.Check)); err != nil {
 			response.Error = err.Error()

@@ -45,6 +45,10 @@ type Restorer struct {
 	// MarkCopy records that an app is a copy of an app in another cluster. The other cluster still owns those files of
 	// the app that are in an S3 bucket. MarkCopy is idempotent.
 	MarkCopy func(ctx context.Context, app wire.AppID, original string) error
+	// Erase repeats an erasure in the restored rows. If purge is true, it also cleans the nodes' disks.
+	Erase func(ctx context.Context, e state.Erasure, purge bool) error
+	// Journal has this cluster's own erasures.
+	Journal Erasures
 
 	meta    *cluster.Meta
 	router  *route.Router
@@ -92,6 +96,9 @@ func isOwnBackup(table *cluster.Table, s *backup.Step) bool {
 // another backup.
 func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.Step) error {
 	_, appExists := table.App(s.App.ID)
+	if err := checkErasures(s, appExists); err != nil {
+		return err
+	}
 	switch inProgress := table.Setting(cluster.RestoreSetting(s.App.ID)); {
 	case table.Deleting(s.App.ID):
 		return adminapi.Conflict(`app %s is being deleted: restore it when "quorate app list" no longer shows it`, s.App.ID)
@@ -105,6 +112,8 @@ func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.
 		return adminapi.Conflict("app %s is half restored from %s: finish that, delete the app, or use a new cluster", s.App.ID, inProgress)
 	case s.Do == backup.StepMembers:
 		return r.members.ReplayApp(ctx, s.App.ID)
+	case s.Do == backup.StepErase, s.Do == backup.StepPurge:
+		return r.repeatErasures(ctx, s)
 	case s.Do == backup.StepEnd:
 		return r.finish(ctx, s, appExists)
 	default:

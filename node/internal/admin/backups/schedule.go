@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -24,6 +25,10 @@ type Schedule struct {
 	Interval    time.Duration
 	// Keep is the number of backups that pruning leaves.
 	Keep int
+	// Encrypted says whether Open uses a passphrase.
+	Encrypted bool
+	// Erasures are copied to the archive as they happen.
+	Erasures Erasures
 }
 
 // Cluster is the cluster that a scheduler backs up.
@@ -50,11 +55,15 @@ type Scheduler struct {
 	listed    atomic.Pointer[[]adminapi.BackupInfo] // the newest backups in the archive, as of the last attempt
 	running   atomic.Bool
 	requested chan struct{} // signals a request for an immediate backup
+
+	recording    chan struct{} // holds a token while erasures are being copied; guards recorded
+	recorded     string        // the version of the erasures that the archive has
+	erasureError atomic.Pointer[string]
 }
 
 // NewScheduler returns a scheduler that backs up source.
 func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logger *slog.Logger) *Scheduler {
-	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
+	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1), recording: make(chan struct{}, 1)}
 }
 
 // wall returns the cluster's time, even while that time is in doubt, for example after the clocks have jumped. Backups
@@ -64,12 +73,22 @@ func (s *Scheduler) wall() time.Time {
 	return now
 }
 
-// Status returns the outcome of the last attempt, or nil before the first.
-func (s *Scheduler) Status() *adminapi.BackupStatus { return s.status.Load() }
+// Status returns the outcome of the last attempt, or nil before the first. Erasures that could not be copied count
+// as a failure.
+func (s *Scheduler) Status() *adminapi.BackupStatus {
+	status := s.status.Load()
+	if failure := s.erasureError.Load(); failure != nil && status != nil && status.Error == "" {
+		return &adminapi.BackupStatus{Last: status.Last, Error: *failure}
+	}
+	return status
+}
 
 // Run makes backups until ctx is done. It retries a failed backup after about a minute, or after the schedule's
 // interval if the interval is shorter than a minute.
 func (s *Scheduler) Run(ctx context.Context) error {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	watching.Go(func() { s.watchErasures(ctx) })
 	interval := s.schedule.Interval
 	retry := min(interval, time.Minute)
 	var status adminapi.BackupStatus
@@ -130,9 +149,13 @@ func (s *Scheduler) lastBackup(inventory *backup.Inventory) time.Time {
 }
 
 func (s *Scheduler) open(ctx context.Context) (*backup.Archive, error) {
-	return s.schedule.Open(ctx, backup.Options{Wall: s.wall, Make: true, KeepFor: s.schedule.span(), Cache: &s.cache, Say: func(format string, args ...any) {
+	return s.schedule.Open(ctx, s.options())
+}
+
+func (s *Scheduler) options() backup.Options {
+	return backup.Options{Wall: s.wall, Make: true, KeepFor: s.schedule.span(), Cache: &s.cache, Say: func(format string, args ...any) {
 		s.logger.Info("backup progress", "text", fmt.Sprintf(format, args...))
-	}})
+	}}
 }
 
 // startNow requests a backup, even if none is due.
@@ -173,7 +196,7 @@ func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
 }
 
 func (s *Scheduler) describe() adminapi.BackupJob {
-	job := adminapi.BackupJob{To: s.schedule.Destination, EverySeconds: int64(s.schedule.Interval.Seconds()), Keep: s.schedule.Keep, Running: s.running.Load()}
+	job := adminapi.BackupJob{To: s.schedule.Destination, EverySeconds: int64(s.schedule.Interval.Seconds()), Keep: s.schedule.Keep, Running: s.running.Load(), Encrypted: new(s.schedule.Encrypted)}
 	if status := s.Status(); status != nil {
 		job.Error = status.Error
 	}

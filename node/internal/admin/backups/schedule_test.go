@@ -53,7 +53,7 @@ func (h *hourly) run(keep, backups, want int) *Scheduler {
 	open := func(ctx context.Context, o backup.Options) (*backup.Archive, error) {
 		return backup.Open(ctx, h.place, o)
 	}
-	s := NewScheduler(Schedule{Open: open, Interval: time.Hour, Keep: keep}, namedCluster{name: h.cluster}, h.clock, slog.New(slog.DiscardHandler))
+	s := NewScheduler(Schedule{Open: open, Interval: time.Hour, Keep: keep, Erasures: new(erasureList)}, namedCluster{name: h.cluster}, h.clock, slog.New(slog.DiscardHandler))
 	ctx, cancel := context.WithTimeout(h.t.Context(), time.Duration(backups)*time.Hour-time.Hour/2)
 	defer cancel()
 	_ = s.Run(ctx)

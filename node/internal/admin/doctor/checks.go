@@ -59,6 +59,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 	e.checkVersions()
 	e.checkUpgradeHold()
 	e.checkBackups()
+	e.checkBackupEncryption()
 	for _, check := range []string{"nodes", "shards", "versions", "certificates", "clocks", "disks", "memory", "udp", "files", "directories", "backups", "keys", "logins", "apps"} {
 		found := slices.DeleteFunc(slices.Clone(e.found), func(f adminapi.Finding) bool { return f.Check != check })
 		if len(found) == 0 {

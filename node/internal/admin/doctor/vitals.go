@@ -26,17 +26,18 @@ const minSyncs = 100
 // Vitals are the diagnostics that a node reports to the doctor, in addition to its status. In the comments below, "it"
 // is the reporting node.
 type Vitals struct {
-	Now       time.Time              `json:"now"`
-	Version   string                 `json:"version"`
-	SyncP99   time.Duration          `json:"sync_p99"`   // since it started; 0 if there were too few syncs
-	UDPBuffer int                    `json:"udp_buffer"` // 0 if it has no sockets
-	OpenFiles uint64                 `json:"open_files"`
-	Exposed   string                 `json:"exposed,omitempty"` // its data directory, if other users of the machine can access that directory
-	Aside     []string               `json:"aside,omitempty"`   // directories of old data that it has set aside, each with the reason
-	Alone     bool                   `json:"alone,omitempty"`   // its configuration names no other node, so without its disk it would create a new cluster
-	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
-	Scheduled bool                   `json:"scheduled,omitempty"` // it has a backup schedule, even if that has not run yet
-	Fixed     []string               `json:"fixed,omitempty"`     // the repairs that it has just made
+	Now          time.Time              `json:"now"`
+	Version      string                 `json:"version"`
+	SyncP99      time.Duration          `json:"sync_p99"`   // since it started; 0 if there were too few syncs
+	UDPBuffer    int                    `json:"udp_buffer"` // 0 if it has no sockets
+	OpenFiles    uint64                 `json:"open_files"`
+	Exposed      string                 `json:"exposed,omitempty"` // its data directory, if other users of the machine can access that directory
+	Aside        []string               `json:"aside,omitempty"`   // directories of old data that it has set aside, each with the reason
+	Alone        bool                   `json:"alone,omitempty"`   // its configuration names no other node, so without its disk it would create a new cluster
+	Backup       *adminapi.BackupStatus `json:"backup,omitempty"`
+	Scheduled    bool                   `json:"scheduled,omitempty"`     // it has a backup schedule, even if that has not run yet
+	PlainBackups []string               `json:"plain_backups,omitempty"` // the locations to which it writes unencrypted backups
+	Fixed        []string               `json:"fixed,omitempty"`         // the repairs that it has just made
 
 	Clock clustertime.Reading `json:"clock,omitzero"`
 
@@ -66,6 +67,8 @@ type Probe struct {
 	// Backup is nil unless the node has attempted a scheduled backup.
 	Backup    *adminapi.BackupStatus
 	Scheduled bool
+	// PlainBackups is reported as [Vitals.PlainBackups].
+	PlainBackups []string
 	// UDP is the socket for QUIC. It is nil in a simulation, which has no machine to check.
 	UDP net.PacketConn
 	// ShardsAhead is reported as [Vitals.ShardsAhead].
@@ -85,7 +88,7 @@ type Probe struct {
 
 // Measure returns the vitals. If fix is true, it also removes other users' access to the data directory.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
-	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, ClosesImported: true}
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, PlainBackups: p.PlainBackups, ClosesImported: true}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
 	}

@@ -28,6 +28,11 @@ const (
 	jobQueue = "erase"
 )
 
+// Journal records erasures, so that a restore can repeat them.
+type Journal interface {
+	Add(ctx context.Context, e state.Erasure) error
+}
+
 // Eraser coordinates erasures. An erasure has two phases. In a sweep, each shard scans its rows, and erases the rows
 // that match. In the purge that follows the sweeps, each node rewrites its files without the deleted data.
 //
@@ -45,6 +50,7 @@ const (
 // erases the user, and searches all rows, files and responses.
 type Eraser struct {
 	filters *Filters
+	journal Journal
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World
 	router  *route.Router
@@ -53,8 +59,8 @@ type Eraser struct {
 }
 
 // NewEraser returns an eraser. world finds the leaders of all shards.
-func NewEraser(filters *Filters, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
-	return &Eraser{filters: filters, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
+func NewEraser(filters *Filters, journal Journal, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
+	return &Eraser{filters: filters, journal: journal, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
 }
 
 // Origin says who has asked for an erasure.
@@ -66,7 +72,8 @@ const (
 	ByImport        // see [state.Erase.Imported]
 )
 
-// Erase erases a user or a conversation. For a user, it first ends their sessions.
+// Erase erases a user or a conversation. For a user, it first ends their sessions. It adds the erasure to the journal
+// as soon as the rows are gone, because the purge can take long, or fail.
 func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin) (adminapi.Erased, error) {
 	proof := adminapi.Erased{Erasure: target}
 	ownRows := 0 // rows that may exist only because of this erasure
@@ -85,24 +92,53 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin)
 	}
 	request := Sweep{Erasure: target, ByImport: origin == ByImport, Thorough: cluster.KnowsRules(e.table())}
 	proof.OldNodes = !request.Thorough
-	for more := true; more; {
-		sweeps, err := e.sweepUntilClean(ctx, request, &proof)
+	sweeps, err := e.sweepUntilClean(ctx, request, &proof)
+	if err != nil {
+		return proof, err
+	}
+	if !marked { // if the app has got its filter meanwhile, the scan may have missed this user
+		if marked, err = e.filters.mark(ctx, &target); marked {
+			sweeps, err = e.sweepUntilClean(ctx, request, &proof) // what was addressed to the user before the mark
+		}
 		if err != nil {
 			return proof, err
 		}
-		if !marked { // if the app has got its filter meanwhile, the scan may have missed this user
-			if marked, err = e.filters.mark(ctx, &target); err != nil {
-				return proof, err
-			} else if marked {
-				continue // sweeps what was addressed to the user before the mark
-			}
-		}
-		proof.NothingFound = proof.Rows <= ownRows
-		if more, err = e.purge(ctx, request, sweeps, &proof); err != nil {
-			return proof, err
+	}
+	proof.NothingFound = proof.Rows <= ownRows
+	if err := e.journal.Add(ctx, target); err != nil {
+		return proof, fmt.Errorf("record the erasure for restores: %w", err)
+	}
+	err = e.purgeFully(ctx, request, sweeps, &proof)
+	return proof, err
+}
+
+// Repeat erases a user or a conversation from an app that is being restored from an earlier backup. A restore repeats
+// many erasures, and sets purge only once, at the end. The app is closed, so it has no filter to mark.
+func (e *Eraser) Repeat(ctx context.Context, target state.Erasure, purge bool) error {
+	if target.User != "" { // revokes the tokens from before the erasure
+		if _, err := propose.As(ctx, e.router, kernel.Header{App: target.App}, jobQueue, &state.Kick{User: target.User}); err != nil {
+			return err
 		}
 	}
-	return proof, nil
+	request, proof := Sweep{Erasure: target, Thorough: true, Repeated: true}, new(adminapi.Erased)
+	sweeps, err := e.sweepUntilClean(ctx, request, proof)
+	if err != nil || !purge {
+		return err
+	}
+	return e.purgeFully(ctx, request, sweeps, proof)
+}
+
+// purgeFully purges until no uploaded file is left. sweeps are the results of a sweep that found no matches.
+func (e *Eraser) purgeFully(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) error {
+	for {
+		more, err := e.purge(ctx, request, sweeps, proof)
+		if err != nil || !more {
+			return err
+		}
+		if sweeps, err = e.sweepUntilClean(ctx, request, proof); err != nil {
+			return err
+		}
+	}
 }
 
 // sweepUntilClean repeats the sweep until a sweep finds no matching rows, and returns the last sweep's results.

@@ -35,6 +35,12 @@ const (
 	uploadGracePeriod = 15 * time.Second
 )
 
+// withoutRemoval is a store that deletes nothing. Content on the nodes' disks is still purged, through its tombstone.
+type withoutRemoval struct{ files.Store }
+
+// Remove implements [files.Store].
+func (withoutRemoval) Remove(context.Context, files.Place, files.Content) error { return nil }
+
 func tombstone(app wire.AppID, sum string) data.Place {
 	return data.Place{App: app, Class: tombstoneClass, ID: sum}
 }

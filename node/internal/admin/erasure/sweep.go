@@ -28,6 +28,9 @@ type Sweep struct {
 	cluster.Life
 	// ByImport sets [state.Erase.Imported].
 	ByImport bool `json:"by_import,omitempty"`
+	// Repeated means that a restore repeats the erasure. The sweep then leaves buckets alone: the first erasure has
+	// deleted the files there, and a restored cluster may not even have access.
+	Repeated bool `json:"repeated,omitempty"`
 
 	Read  int `json:"read"`  // number of the app's rows that were scanned
 	Found int `json:"found"` // number of rows that matched
@@ -65,6 +68,9 @@ func NewSweeper(set *replicas.Set, router *route.Router, objects data.Store, sto
 
 // Sweep erases the matching rows of a shard that this node leads.
 func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
+	if s.Repeated {
+		w = NewSweeper(w.replicas, w.router, w.objects, withoutRemoval{w.files})
+	}
 	r := w.replicas.Get(s.Shard)
 	if r == nil || r.Life != s.Life {
 		return s, replicas.ErrReshaped

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/backups"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/node/route"
@@ -148,6 +149,8 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 	if tenant != "" {
 		hideOtherApps(s.Nodes, tenant)
 		hideOtherApps(s.Edges, tenant)
+	} else {
+		s.BackupSchedule = backups.StoredSchedule(table)
 	}
 	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
 	s.Shards = ShardStatuses(table, s.Nodes)

@@ -26,6 +26,7 @@ interface Job {
   to: string;
   every_seconds: number;
   keep: number;
+  encrypted?: boolean;
   running?: boolean;
   error?: string;
   backups?: Backup[];
@@ -71,7 +72,11 @@ export function Backups() {
                   Location: schedule.to,
                   Every: schedule.every,
                   "Backups kept": schedule.keep,
-                  Encrypted: schedule.passphrase_file ? "Yes" : "No",
+                  Encrypted: schedule.passphrase_file ? (
+                    "Yes"
+                  ) : (
+                    <Badge tone="warn">No</Badge>
+                  ),
                 }}
               />
             ) : (
@@ -123,6 +128,8 @@ export function Backups() {
                     {j.to}
                     <small>
                       every {duration(j.every_seconds)}, keeps {j.keep}
+                      {j.encrypted !== undefined &&
+                        (j.encrypted ? ", encrypted" : ", not encrypted")}
                       {j.from_config && ", from its configuration file"}
                     </small>
                   </>
@@ -183,7 +190,9 @@ function EditSchedule({ schedule }: { schedule?: Schedule }) {
           to: values("to").trim(),
           every: values("every").trim(),
           keep: Number(values("keep")),
-          passphrase_file: values("passphrase").trim(),
+          ...(values("unencrypted")
+            ? { unencrypted: true }
+            : { passphrase_file: values("passphrase").trim() }),
           nodes: values("nodes")
             .split(/[\s,]+/)
             .filter(Boolean),
@@ -217,8 +226,12 @@ function EditSchedule({ schedule }: { schedule?: Schedule }) {
         label="Passphrase file"
         name="passphrase"
         defaultValue={schedule?.passphrase_file}
-        help="Optional: a file on the nodes. Without it, backups are not encrypted."
+        help="A file on the nodes. If this is empty, the last schedule's file is used. Without any, backups are not encrypted."
       />
+      <label>
+        <input type="checkbox" name="unencrypted" /> Do not encrypt, even if the
+        last schedule did
+      </label>
       <Field
         label="Nodes"
         name="nodes"

@@ -1119,6 +1119,8 @@ export type EndReason = "END_REASON_UNSPECIFIED" | "END_REASON_KICKED" | "END_RE
 export interface Erased {
   /** The app's id. */
   app: string;
+  /** Why the restore of a backup might not repeat this erasure. */
+  backup_warnings?: Array<string>;
   /** Rows of the app that the last scan read without finding a match. */
   checked: number;
   /** The erased conversation's id. */

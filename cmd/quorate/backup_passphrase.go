@@ -1,0 +1,78 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/internal/passphrase"
+	"github.com/quorate/quorate/node/backup"
+)
+
+// wrappedKeyLevel is the format level of the first release that opens a location whose passphrase has changed.
+const wrappedKeyLevel = 23
+
+type backupPassphraseCmd struct {
+	archiveFlags
+	NewPassphraseFile string `required:"" type:"existingfile" placeholder:"FILE" help:"File with the new passphrase."`
+	KeepOld           bool   `help:"Keep the old passphrase valid too, until you repeat the command without this flag."`
+	Yes               bool   `help:"Confirm the change although the newest backup is from a release that cannot open the location afterwards."`
+}
+
+// Help returns the extended text for --help.
+func (backupPassphraseCmd) Help() string {
+	return "The new passphrase opens all backups in the location. Only the file \"key\" is rewritten, so the command is quick, and can be repeated. A schedule reads its passphrase file at each backup: use --keep-old until every node has the new one.\n\nThe data keeps its encryption keys. If the old passphrase and a copy of the location have both leaked, use a new location instead. Releases without this command cannot open the location afterwards.\n\nExample: quorate backup passphrase /mnt/backups --passphrase-file old --new-passphrase-file new"
+}
+
+// checkRelease keeps the change from locking out a cluster that still runs an older release, or may roll back to one.
+func (c *backupPassphraseCmd) checkRelease(ctx context.Context, archive *backup.Archive) error {
+	ids, err := archive.IDs(ctx)
+	if err != nil || len(ids) == 0 || c.Yes || !archive.Encrypted() {
+		return err
+	}
+	newest, err := archive.Manifest(ctx, ids[len(ids)-1])
+	if err != nil {
+		return fmt.Errorf("%w: to change the passphrase anyway, add --yes", err)
+	}
+	if newest.Level < wrappedKeyLevel {
+		return misused("the newest backup, %s, is in the format of release 0.5.0 or earlier, which cannot open the location after this change: finish the upgrade and make a backup, or add --yes", newest.ID)
+	}
+	return nil
+}
+
+// Run changes the passphrase.
+func (c *backupPassphraseCmd) Run(ctx context.Context, e *env) error {
+	next, err := passphrase.Read(c.NewPassphraseFile)
+	if err != nil {
+		return err
+	}
+	archive, err := c.open(ctx, e, backup.Options{})
+	// An earlier run may have changed it. With --keep-old it has not, and going on would drop the real old passphrase.
+	changed := errors.Is(err, backup.ErrWrongPassphrase) && !c.KeepOld
+	if changed {
+		archive, err = (&archiveFlags{Dir: c.Dir}).open(ctx, e, backup.Options{Passphrase: next})
+	}
+	if err != nil {
+		return err
+	}
+	if changed {
+		e.say("The old passphrase does not open the backups, but the new one already does.")
+	}
+	if err := c.checkRelease(ctx, archive); err != nil {
+		return err
+	}
+	if err := archive.ChangePassphrase(ctx, next, c.KeepOld); err != nil {
+		return err
+	}
+	switch {
+	case c.JSON:
+		return e.printJSON(map[string]bool{"old_valid": c.KeepOld})
+	case c.KeepOld:
+		e.say("Put the new passphrase into the file of each schedule that writes here. Then repeat this command without --keep-old.")
+		_, err = fmt.Fprintln(e.stdout, "both passphrases open the backups")
+	default:
+		e.say("A schedule that writes here fails until its file has the new passphrase. Copies of this location keep the old one.")
+		_, err = fmt.Fprintln(e.stdout, "only the new passphrase opens the backups")
+	}
+	return err
+}
