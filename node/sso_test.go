@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/oidc"
 	"github.com/quorate/quorate/internal/oidc/oidctest"
+	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/internal/sso"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
@@ -105,9 +106,14 @@ func TestSSOSessionsEnd(t *testing.T) {
 			c.wantStatus(http.StatusBadRequest, putSSO, ssoSettings(wrong), testMaster)
 		}
 		mustWeb[any](c, n, putSSO, ssoSettings(`"seconds":28800`), testMaster) // the same, with the stored secret
-		session := c.dial("", n, asAppWith(bob))
+		hello := rawHello(t, "unused")
+		hello.Token = operatorkey.Token(bob, "")
+		socket := c.rawDial(n, hello) // a client would report the end only after a random backoff and a refused reconnect
+		defer socket.conn.Close(0, "")
+		welcome, _ := socket.read(time.Second)
 		mustWeb[any](c, n, putSSO, ssoSettings(`"seconds":60`), testMaster)
-		s.says("false true", works(bob), session.Err() != nil)
+		closing, _ := socket.read(time.Second)
+		s.says("true false the operator key was revoked or has expired", welcome.GetWelcome() != nil, works(bob), closing.GetClosing().GetText())
 
 		bob = signIn("bob")
 		provider.Down.Store(true)
