@@ -86,6 +86,32 @@ func (s *stage) owner(root string) wire.ShardID {
 	return route.Shard
 }
 
+// The list update of an open chat comes from the conversation's leader, so it arrives without the user's leader.
+func TestOpenChatSkipsTheUsersLeader(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.user("ann")
+		names := numbered("u", 50)
+		user := names[slices.IndexFunc(names, func(u wire.UserID) bool { return s.leader(string(u)) != s.nodes[0] })]
+		names = numbered("c", 50)
+		id := ann.group(wire.ConversationID(names[slices.IndexFunc(names, func(c wire.UserID) bool { return s.leader(string(c)) == s.nodes[0] })]), client.Work, user)
+		var list client.ChatList
+		reader := s.dial(string(user), s.other(s.nodes[0], s.leader(string(user))), func(o *client.Options) { o.Handlers.Chats = list.Apply })
+		defer s.shut(reader)
+		s.ok(reader.Chats().Watch(s.ctx, 20))
+		sure(reader.Conversation(id).Subscribe(s.ctx, 0))
+		ann.say(id, "first")
+		s.cool()
+
+		absent := s.leader(string(user))
+		s.partition(absent)
+		ann.say(id, "second")
+		s.after(50 * time.Millisecond)
+		chats, totals := list.All()
+		s.says("second {2 2}", string(chats[0].Last.Body), totals)
+		s.join(absent)
+	})
+}
+
 // A new leader of the user's shard must not answer from rows that lack an acknowledged message.
 func TestNewLeaderKnowsUnstoredChats(t *testing.T) {
 	play(t, func(s *stage) {

@@ -23,6 +23,7 @@ import (
 	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/internal/sessions/transient"
 	"github.com/quorate/quorate/node/internal/sessions/userban"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -96,6 +97,7 @@ func (n *Node) openTails(incarnation string) {
 	n.edge = tail.NewEdge(dialer, tail.Options{
 		Logger: n.env.Logger,
 		Tracer: n.env.Tracer,
+		Direct: replicas.DirectUpdates{Replicas: n.shards, Table: n.table},
 		Reconnected: func(id wire.ShardID) {
 			if n.serving.Load() {
 				n.sessions.Reconnected(id)

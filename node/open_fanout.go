@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -23,7 +24,7 @@ func (n *Node) openFanOut() {
 
 // fanOutCluster implements [fanout.Cluster].
 type fanOutCluster struct {
-	peer.Caller
+	*mux.Mux
 	router *route.Router
 	shards *replicas.Set
 	table  func() *cluster.Table

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/testing/protocmp"
 
+	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -19,6 +20,9 @@ type device struct {
 	session uint64
 
 	complete bool // of the stream
+
+	socket
+	open tail.Set // its subscriptions
 
 	mu       sync.Mutex
 	full     bool // its session takes no pushes
@@ -109,6 +113,7 @@ func (c connection) Push(frame []byte, _ bool) bool {
 		}
 		return true
 	}
+	c.change(0, " list")
 	if c.list = f.GetEvents().GetChats(); c.list.GetReset_() {
 		clear(c.chats)
 		c.resets++

@@ -36,6 +36,7 @@ type testHost struct {
 	router       *testRouter
 	table        atomic.Pointer[cluster.Table]
 	fanOut       *fanout.Shard
+	replica      localReplica
 	watches      Watches
 	losesUpdates atomic.Bool
 	beforeGrant  atomic.Pointer[func([]tail.Grant)] // runs after the hub has read them
@@ -49,6 +50,7 @@ type testHost struct {
 func newTestHost(t *testing.T) *testHost {
 	t.Helper()
 	h := &testHost{t: t, beforeFollow: func(state.LogKey) {}}
+	h.replica.h = h
 	h.hub = tail.NewHub(func(log state.LogKey, user wire.UserID) (tail.Grant, error) {
 		return tail.GrantOf(&h.st.Queries, log, user)
 	})
@@ -74,7 +76,7 @@ func newTestHost(t *testing.T) *testHost {
 		}
 	})
 	h.hub.Lead(true)
-	h.edge = tail.NewEdge(h, tail.Options{})
+	h.edge = tail.NewEdge(h, tail.Options{Direct: &h.replica})
 	t.Cleanup(func() {
 		h.edge.Close()
 		h.hub.Lead(false)

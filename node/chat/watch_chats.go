@@ -205,8 +205,10 @@ func (w *chatWatch) findRenamed(ctx context.Context) error {
 func (w *chatWatch) handleUpdate(u *tail.ChatUpdate) *chat {
 	id, row, revision := u.Preview.Conversation, &u.Stored.Row, u.Preview.Revision()
 	switch had := w.ahead[id]; {
-	case row.Joined != u.Preview.Joined, revision <= row.Revision: // membership changes and stored revisions arrive through the feed
 	case had != nil && revision <= had.preview.Revision():
+	case u.NoRow:
+		w.stale[id] = true
+	case row.Joined != u.Preview.Joined, revision <= row.Revision: // membership changes and stored revisions arrive through the feed
 	case u.Stored.Version != w.version: // the row may be inconsistent with the totals
 		w.stale[id] = true
 	case u.Shown != w.shown.Load(): // the setting has just changed, and only one of the two nodes knows

@@ -47,7 +47,13 @@ func (w *worker) followList(q *eventQueue, withList bool) (*subscription, error)
 	r := w.feed(w.User, state.FeedChats)
 	r.WithList = withList
 	return w.subscribe(r, &subscription{
-		onUpdate: func(u *tail.ChatUpdate) { w.notify(func() { q.add(event{update: u}, u.Size) }) },
+		onUpdate: func(u *tail.ChatUpdate) {
+			w.notify(func() {
+				if q.add(event{update: u}, u.Size); u.Direct {
+					w.holdWritesLocked()
+				}
+			})
+		},
 		onBatch: func(b *tail.Batch) {
 			w.notify(func() {
 				if b == nil {

@@ -21,6 +21,7 @@ var seeds = flag.Uint64("seeds", 6, "how many seeds TestWatchesUnderChance runs"
 type randomWorld struct {
 	*device
 	rng       *rand.Rand
+	browsing  *rand.Rand
 	ids       []wire.ConversationID
 	last      map[wire.ConversationID]kernel.Result
 	streaming bool
@@ -42,7 +43,7 @@ func TestWatchesUnderChance(t *testing.T) {
 				h.setLevel(16)
 				w := &randomWorld{
 					device: h.device(), rng: rand.New(rand.NewPCG(seed, 0)), last: map[wire.ConversationID]kernel.Result{}, left: map[wire.ConversationID]bool{},
-					must: map[wire.ConversationID][]wire.Seq{}, may: map[wire.ConversationID][]wire.Seq{},
+					must: map[wire.ConversationID][]wire.Seq{}, may: map[wire.ConversationID][]wire.Seq{}, browsing: rand.New(rand.NewPCG(seed, 1)),
 				}
 				w.ids = []wire.ConversationID{h.befriend("ann"), h.group("small", 3), h.group("border", state.MaxPushedMembers), h.group("team", 40)}
 				w.watchList()
@@ -86,12 +87,17 @@ func (w *randomWorld) round() {
 		default:
 			w.change(id)
 		}
+		w.browse()
 		time.Sleep([]time.Duration{0, 0, 1, 10, 100, 700, 3000}[w.rng.IntN(7)] * time.Millisecond)
 	}
 	w.setFull(false)
 	w.h.latency.Store(0)
+	w.h.replica.state.CompareAndSwap(replicaStalled, replicaCurrent)
 	time.Sleep(6 * time.Second)
 	w.checkList("a round")
+	if _, holds := w.take(); holds != 0 {
+		w.h.t.Fatalf("the session has %d holds", holds)
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, id := range slices.AppendSeq(slices.Clone(w.ids), maps.Values(w.topics)) {
@@ -100,6 +106,16 @@ func (w *randomWorld) round() {
 		if !slices.Equal(got, want) || w.gaps > 0 {
 			w.h.t.Fatalf("the stream has %v of %s, want %v", got, id, want)
 		}
+	}
+}
+
+// browse opens and closes chats, so that their updates come directly, and disturbs the replica that has their rows.
+func (w *randomWorld) browse() {
+	switch w.browsing.IntN(12) {
+	case 0, 1, 2:
+		w.toggle(w.ids[w.browsing.IntN(len(w.ids))])
+	case 3:
+		w.h.replica.state.Store(w.browsing.Int32N(replicaStates))
 	}
 }
 

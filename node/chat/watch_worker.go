@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -47,7 +48,27 @@ type worker struct {
 	deadline    time.Time // deadline for the current step's queries
 
 	mu                    sync.Mutex
-	running, again, ended bool // a goroutine is running; another step is needed; the watch was stopped
+	running, again, ended bool             // a goroutine is running; another step is needed; the watch was stopped
+	held                  tail.HoldingSink // the session, while its writes wait for the step that is starting
+}
+
+// holdWritesLocked delays the session's writes until the next step has pushed its event, which then shares a frame with
+// the entries that caused it. Only a step that starts at once and makes no query may delay them.
+func (w *worker) holdWritesLocked() {
+	if sink, ok := w.to.(tail.HoldingSink); ok && !w.running {
+		w.held = sink
+		sink.HoldWrites()
+	}
+}
+
+func (w *worker) releaseWrites() {
+	w.mu.Lock()
+	held := w.held
+	w.held = nil
+	w.mu.Unlock()
+	if held != nil {
+		held.ReleaseWrites()
+	}
 }
 
 // notify calls change under the lock to update the watch's input, and schedules a step.
@@ -77,12 +98,14 @@ func (w *worker) run(ctx context.Context) {
 		w.running, w.again = again || ended, false // w.running stays set after the end, so that no new goroutine starts
 		w.mu.Unlock()
 		if ended {
+			w.releaseWrites()
 			w.cleanup()
 		}
 		if ended || !again {
 			return
 		}
-		if w.failed = w.step(ctx) != nil; w.release != nil {
+		w.failed = w.step(ctx) != nil
+		if w.releaseWrites(); w.release != nil {
 			w.release()
 		}
 		if pause := w.nextPause(); pause > 0 {
@@ -110,6 +133,7 @@ func (w *worker) nextPause() time.Duration {
 // [stepLimit]. All queries of a step share one timeout.
 func (w *worker) query(ctx context.Context, read func(context.Context) error) error {
 	if w.release == nil {
+		w.releaseWrites()
 		tasks.GrowStack()
 		w.release = w.steps.acquire(ctx, w)
 		w.rateLimited, w.deadline = true, time.Now().Add(stepTimeout)

@@ -88,6 +88,20 @@ func (s *Session) Late() {
 	s.q.CatchUpLocked()
 }
 
+// HoldWrites implements tail.HoldingSink.
+func (s *Session) HoldWrites() {
+	s.q.Lock()
+	defer s.q.Unlock()
+	s.q.HoldLocked()
+}
+
+// ReleaseWrites implements tail.HoldingSink.
+func (s *Session) ReleaseWrites() {
+	s.q.Lock()
+	defer s.q.Unlock()
+	s.q.ReleaseLocked()
+}
+
 // queue queues a frame, even if the queue is full.
 func (s *Session) queue(frame []byte) {
 	s.q.Lock()
@@ -112,7 +126,7 @@ func (q queueSocket) Yield() {
 
 func (q queueSocket) Write(frames [][]byte, _ int) {
 	s := q.session
-	if s.identified.Load() && s.takesChunks {
+	if frames = mergeEvents(frames); s.identified.Load() && s.takesChunks {
 		frames = splitLarge(frames)
 	}
 	for len(frames) > 0 {

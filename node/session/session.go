@@ -102,8 +102,9 @@ type Session struct {
 }
 
 var (
-	_ tail.PieceSink = (*Session)(nil)
-	_ tail.TallySink = (*Session)(nil)
+	_ tail.PieceSink   = (*Session)(nil)
+	_ tail.TallySink   = (*Session)(nil)
+	_ tail.HoldingSink = (*Session)(nil)
 )
 
 // readerState is the state that only the reading goroutine accesses.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
 
@@ -17,6 +18,9 @@ type ChatUpdate struct {
 	state.ChatUpdate
 	Stored state.StoredChat
 	Size   int // encoded size in bytes
+
+	Direct bool // it came from the conversation's hub, with the entry or cursor that caused it
+	NoRow  bool // Stored is empty, so the receiver must query the chat; only if Direct is set
 }
 
 // ChatUpdateSink is a [Sink] (the receiver of a session's subscriptions) that also accepts chat updates.
@@ -31,6 +35,7 @@ type EncodedChatUpdate struct {
 	Log    state.LogKey
 	Update []byte // encoded by [state.AppendPeerValue]
 	Stored *state.StoredChat
+	Served wire.NodeID // the edge that has the update already: see [Hub.QueueDirect]
 }
 
 // HasSubscribers reports whether any edge subscribes to a log.
@@ -50,7 +55,9 @@ func (h *Hub) SendChatUpdates(updates []EncodedChatUpdate) {
 		h.mu.scratch = appendChatUpdate(h.mu.scratch[:0], u)
 		h.mu.early.keep(u.Log, h.mu.scratch)
 		for _, f := range h.feedsLocked(u.Log) {
-			f.add(h.mu.scratch)
+			if f.edge != u.Served {
+				f.add(h.mu.scratch)
+			}
 		}
 	}
 }
@@ -76,13 +83,19 @@ func readChatUpdate(r *bin.Reader, to receiver) {
 	to.chatUpdated(log, u)
 }
 
-// chatUpdated delivers an update even to subscriptions whose access check is still pending. That is safe because the
-// conversation's shard has built the update for this user.
 func (l *lockedTail) chatUpdated(log state.LogKey, u *ChatUpdate) {
 	f := l.logs[log]
 	if f == nil {
 		return
 	}
+	if f.deliverUpdate(u); l.edge.opts.Direct != nil {
+		l.usual = append(l.usual, addressedUpdate{log.App, u})
+	}
+}
+
+// deliverUpdate delivers an update even to subscriptions whose access check is still pending. That is safe because the
+// conversation's shard has built the update for this user.
+func (f *followedLog) deliverUpdate(u *ChatUpdate) {
 	for _, sub := range f.subs {
 		if sink, ok := sub.set.sink.(ChatUpdateSink); ok && sub.set.user == u.User {
 			sink.DeliverChatUpdate(u)

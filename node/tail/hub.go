@@ -47,7 +47,8 @@ var ErrNotLeading = errors.New("tail: the replica does not lead")
 // Then, after each commit, the state machine reports the entries that it has appended. The hub encodes a log's entries
 // once, and adds them to the feed of each edge that follows the log. The state machine never waits for a feed.
 //
-// Finally, each feed sends all its queued records as one numbered message. It sends at least one message a second.
+// Finally, each feed sends all its queued records as one numbered message. It sends at least one message a second. The
+// entries of a small conversation first wait for its members' chat updates, which can share the message: see [Hub.Flush].
 //
 // The hub does not confirm its replica's leadership for a grant or a push. If the replica has been deposed, the edge
 // registers again at the next leader, whose grant shows which entries are missing.
@@ -69,6 +70,8 @@ type Hub struct {
 		visited         map[string]bool    // the edge processes (see [Hub.Serve]) that had a stream since the last call of Places
 		wills           keptWills          // recent messages on behalf of disconnected users; see [Will]
 		early           *earlyChatUpdates  // updates kept for edges that reconnect late; nil except just after an election
+		expectsUpdates  bool               // the entry that is being applied has dirty chats, so Flush will follow
+		unflushed       []*feed            // the feeds whose writers Flush must wake
 		scratch         []byte
 		presenceChanges map[state.LogKey]time.Time // when each user may last have come online or gone offline
 	}
@@ -119,7 +122,7 @@ func (h *Hub) Lead(leading bool) {
 func (h *Hub) Applied(a state.Applied) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.mu.index = a.Index
+	h.mu.index, h.mu.expectsUpdates = a.Index, len(a.Dirty) > 0
 	h.mu.wills.expireIfDue()
 	h.recheckProfilesLocked(a.Appended)
 	if len(h.mu.interests) == 0 {
@@ -165,7 +168,7 @@ func (h *Hub) sendCursorLocked(c cursor) {
 		if record == nil {
 			record = c.append(nil)
 		}
-		f.add(record)
+		h.queueLocked(f, record)
 	}
 }
 
@@ -190,7 +193,7 @@ func (h *Hub) sendAppendedLocked(feeds []*feed, log state.LogKey, run []state.Ap
 		begin = len(b)
 		b = appendPush(b, log, after, entries)
 		for _, f := range feeds {
-			f.add(b[begin:])
+			h.queueLocked(f, b[begin:])
 		}
 		entries, b, after = entries[:0], b[:0], run[i].Offset
 	}
@@ -286,6 +289,8 @@ func (w *requestHandler) register(g registration) {
 }
 
 func (w *requestHandler) drop(log state.LogKey) { w.hub.drop(w.feed, log) }
+
+func (w *requestHandler) direct(r directRequest) { w.hub.setDirect(w.feed, r) }
 
 func (w *requestHandler) presence(p presence) {
 	if p.arrives {
@@ -391,6 +396,7 @@ func (h *Hub) drop(f *feed, log state.LogKey) {
 
 func (h *Hub) dropLocked(f *feed, i *interest) {
 	if w := f.logs[i]; w != nil {
+		f.directUsers -= len(w.direct)
 		for user := range w.present {
 			i.audience.leave(user)
 		}
@@ -427,6 +433,7 @@ func (h *Hub) removeFeed(f *feed) {
 type edgeInterest struct {
 	users   userFilter               // users who have registered on that edge
 	present map[wire.UserID]struct{} // for a chat room: the users who are subscribed now
+	direct  []wire.UserID            // users whose chat updates the edge takes directly
 }
 
 // feed is the outgoing queue and the interests of one edge.
@@ -434,6 +441,7 @@ type feed struct {
 	edge        wire.NodeID
 	incarnation string                      // identifies one run of the edge's process
 	logs        map[*interest]*edgeInterest // the value is nil for a user log; guarded by the hub's mu
+	directUsers int                         // the total length of [edgeInterest.direct]; guarded by the hub's mu
 	ready       chan struct{}               // signaled when there is something to send
 
 	dropNext atomic.Bool   // fault injection: drop the next message
@@ -441,21 +449,32 @@ type feed struct {
 
 	mu struct {
 		sync.Mutex
+		updates []byte // direct updates, which are sent before the records
 		records []byte
 		lost    bool // the queue has overflowed since the last message
 		ended   bool
 	}
 }
 
-// add queues a record. If that would exceed maxFeedBytes, it drops the whole queue and sets f.mu.lost.
+// add queues a record, and has it sent.
 func (f *feed) add(record []byte) {
+	f.queue(&f.mu.records, record)
+	f.wakeWriter()
+}
+
+// queue appends a record to one of the feed's two buffers. If that would exceed maxFeedBytes, it drops both and sets
+// f.mu.lost.
+func (f *feed) queue(to *[]byte, record []byte) {
 	f.mu.Lock()
-	if len(f.mu.records)+len(record) > maxFeedBytes {
-		f.mu.records, f.mu.lost = nil, true
+	defer f.mu.Unlock()
+	if len(f.mu.updates)+len(f.mu.records)+len(record) > maxFeedBytes {
+		f.mu.updates, f.mu.records, f.mu.lost = nil, nil, true
 	} else {
-		f.mu.records = append(f.mu.records, record...)
+		*to = append(*to, record...)
 	}
-	f.mu.Unlock()
+}
+
+func (f *feed) wakeWriter() {
 	select {
 	case f.ready <- struct{}{}:
 	default:
@@ -507,13 +526,14 @@ func (h *Hub) take(f *feed, number uint64, buffer []byte) []byte {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	buffer = messageHeader{number: number, index: h.mu.index, lost: f.mu.lost}.append(buffer)
+	buffer = append(buffer, f.mu.updates...)
 	if f.mu.lost {
 		buffer = h.mu.wills.appendTo(buffer, func(log state.LogKey) bool { return slices.Contains(h.feedsLocked(log), f) })
 	}
 	buffer = append(buffer, f.mu.records...)
-	f.mu.records, f.mu.lost = f.mu.records[:0], false
-	if cap(f.mu.records) > maxIdleBytes {
-		f.mu.records = nil
+	f.mu.updates, f.mu.records, f.mu.lost = f.mu.updates[:0], f.mu.records[:0], false
+	if cap(f.mu.updates)+cap(f.mu.records) > maxIdleBytes {
+		f.mu.updates, f.mu.records = nil, nil
 	}
 	return buffer
 }

@@ -22,6 +22,10 @@ const (
 	// dropped, so this delay is short.
 	userBatchDelay                        = 25 * time.Millisecond
 	immediateUserRate, immediateUserBurst = 20, 64
+
+	// Until a conversation's log is dropped, the hub merely sends entries that nobody needs. So these requests always
+	// wait for another one.
+	conversationBatchDelay = time.Second
 )
 
 // requestBatch is the batching state for one kind of request that can be delayed.
@@ -31,17 +35,19 @@ type requestBatch struct {
 	scheduled bool          // a flush is scheduled
 }
 
-// requestBatching holds the batching state for one shard, separately for change feeds and for users' own logs.
-type requestBatching struct{ feeds, users requestBatch }
+// requestBatching holds the batching state for one shard, separately for each kind of log.
+type requestBatching struct{ feeds, users, conversations requestBatch }
 
 func newRequestBatching() requestBatching {
 	return requestBatching{
 		feeds: requestBatch{delay: feedBatchDelay, immediate: rate.NewLimiter(immediateFeedRate, immediateFeedBurst)},
 		users: requestBatch{delay: userBatchDelay, immediate: rate.NewLimiter(immediateUserRate, immediateUserBurst)},
+
+		conversations: requestBatch{delay: conversationBatchDelay, immediate: rate.NewLimiter(0, 0)},
 	}
 }
 
-// forDrop returns the batch for the request that drops a log, or nil if that request must not be delayed.
+// forDrop returns the batch for the request that drops a log.
 func (b *requestBatching) forDrop(log state.LogKey) *requestBatch {
 	switch {
 	case log.Pulse != 0:
@@ -49,13 +55,13 @@ func (b *requestBatching) forDrop(log state.LogKey) *requestBatch {
 	case isUserLog(log):
 		return &b.users
 	default:
-		return nil
+		return &b.conversations
 	}
 }
 
-// batchRequestLocked queues a request, which may be delayed in the batch b. If b is nil, it is sent at once.
+// batchRequestLocked queues a request, which may be delayed in the batch b.
 func (t *shardTail) batchRequestLocked(b *requestBatch, request []byte) {
-	if b == nil || !t.online || b.immediate.Allow() { // without a stream to the leader, requests do not use up the rate limit
+	if !t.online || b.immediate.Allow() { // without a stream to the leader, requests do not use up the rate limit
 		t.queueRequestLocked(request)
 		return
 	}

@@ -29,7 +29,7 @@ func TestAnOutageLeavesTheBurstWhole(t *testing.T) {
 
 func TestBusyTailGathersDrops(t *testing.T) {
 	for log, want := range map[state.LogKey]time.Duration{
-		{App: "app", Conversation: "c"}:                   0,
+		{App: "app", Conversation: "c"}:                   conversationBatchDelay,
 		{App: "app", User: "ann"}:                         userBatchDelay,
 		{App: "app", User: "ann", Pulse: state.FeedChats}: feedBatchDelay,
 	} {

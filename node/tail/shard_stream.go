@@ -19,12 +19,18 @@ const maxRequestBytes = 64 << 10
 
 // shardTail holds an edge's subscriptions in one shard, and exchanges messages with the hub on that shard's leader. For
 // each subscription it sends a registration, which the hub answers by granting or refusing access. The hub then pushes
-// the log's new entries. All mutable fields are guarded by mu.
+// the log's new entries. The fields below mu are guarded by it.
 type shardTail struct {
 	edge  *Edge
 	shard wire.ShardID
 	wake  chan struct{} // signaled when there are requests to send
 	stop  context.CancelFunc
+
+	batches chan *directBatch // wait for [shardTail.deliverBatches]
+
+	// The chat updates of the current message, for [shardTail.finishMessage]. Only the receiving goroutine accesses them.
+	direct *directBatch
+	usual  []addressedUpdate // those that have passed the user's leader
 
 	mu           sync.Mutex
 	logs         map[state.LogKey]*followedLog
@@ -53,7 +59,7 @@ const recheckDelay = 1500 * time.Millisecond
 
 func newShardTail(e *Edge, s wire.ShardID) *shardTail {
 	return &shardTail{
-		edge: e, shard: s, wake: make(chan struct{}, 1), batching: newRequestBatching(),
+		edge: e, shard: s, wake: make(chan struct{}, 1), batching: newRequestBatching(), batches: make(chan *directBatch, maxDirectBatches),
 		logs: map[state.LogKey]*followedLog{}, waiting: map[uint64]*Subscription{},
 	}
 }
@@ -67,7 +73,7 @@ func (t *shardTail) counts() (logs, subscriptions int) {
 	return len(t.logs), subscriptions
 }
 
-func (t *shardTail) subscribe(r Request) (*Subscription, error) {
+func (t *shardTail) subscribe(r Request, direct bool) (*Subscription, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	f := t.logs[r.Log]
@@ -78,7 +84,7 @@ func (t *shardTail) subscribe(r Request) (*Subscription, error) {
 	if sub == nil {
 		sub = new(Subscription)
 	}
-	sub.set, sub.follow = r.Set, f
+	sub.set, sub.follow, sub.direct = r.Set, f, direct
 	sub.waiting = &pendingRegistration{after: r.After, fromEnd: r.FromEnd, list: r.WithList, done: r.Done}
 	if err := r.Set.add(sub, r.User, r.Sink); err != nil {
 		return nil, err
@@ -108,6 +114,8 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 	if len(f.subs) == 0 && t.logs[f.log] == f {
 		delete(t.logs, f.log)
 		t.batchRequestLocked(t.batching.forDrop(f.log), appendDrop(nil, f.log))
+	} else {
+		t.endDirectLocked(sub)
 	}
 }
 
@@ -131,9 +139,12 @@ func (t *shardTail) assignRegistrationIDLocked(sub *Subscription) {
 
 func (t *shardTail) sendRegistrationLocked(sub *Subscription) {
 	g := registration{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user, withList: sub.waiting.list}
-	if g.wantsProfile() && sub.status == starting {
+	switch {
+	case g.wantsProfile() && sub.status == starting:
 		t.batchRequestLocked(&t.batching.feeds, g.append(nil))
-	} else {
+	case sub.direct:
+		t.queueRequestLocked(directRequest{true, g.log, g.user}.append(g.append(nil)))
+	default:
 		t.queueRequestLocked(g.append(nil))
 	}
 }
@@ -237,6 +248,7 @@ func (l *lockedTail) pushed(p push) {
 		return
 	}
 	f.last = max(f.last, upto)
+	f.advanceRows(p.entries)
 	for _, e := range p.entries {
 		if on, ok := e.SwitchesNotices(); ok {
 			f.setNotices(on, e.Offset)
@@ -295,6 +307,9 @@ func (l *lockedTail) answered(a answer) {
 	}
 	f := sub.follow
 	if a.refusal == kernel.None {
+		if a.last != f.last {
+			f.rows = nil // the edge may have missed entries
+		}
 		f.last = max(f.last, a.last)
 		f.setNotices(a.notices, a.last)
 		sub.granted, sub.from = a.last, a.from

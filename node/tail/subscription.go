@@ -86,6 +86,7 @@ type Subscription struct {
 	behind        bool  // entries were missed, so the sink needs a batch with Behind set
 	cursorPending bool  // the user's read cursor must be delivered again
 	counted       bool  // counted as a viewer of a chat room
+	direct        bool  // the edge has requested the user's direct updates: see direct_edge.go
 	index         int32 // position in follow.subs
 }
 

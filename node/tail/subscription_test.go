@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -22,6 +23,7 @@ func TestUnsubscribeWhileWaiting(t *testing.T) {
 		synctest.Wait()
 		e.Unsubscribe(ben.sub)
 		close(blocked)
+		time.Sleep(conversationBatchDelay) // virtual time
 		synctest.Wait()
 		select {
 		case err := <-ben.answers:

@@ -22,6 +22,7 @@ const openVersion = 4
 //	arrive   | 3 | log | user |          the user's first session on this edge follows the log
 //	leave    | 4 | log | user |          the user's last session on this edge has stopped following it
 //	list     | 5 | id | log | user |     like register, but also return the start of the chat list; since format level 20
+//	direct   | 6 | log | user | on (1 byte) |   start or stop the user's direct updates; since format level 23
 const (
 	recordRegister byte = 1
 	recordDrop     byte = 2
@@ -29,6 +30,7 @@ const (
 	recordLeave    byte = 4
 
 	recordRegisterList byte = 5
+	recordDirect       byte = 6
 )
 
 // Records from a hub to an edge. A message is
@@ -47,6 +49,7 @@ const (
 //	revoke    | 12 | log | user |   the user has left the community of this topic
 //	piece     | 7 | log | id | sequence | offset | readers | at | text |   since format level 13
 //	chat      | 8 | log | length, update | length, stored chat |           since format level 17
+//	direct    | 9 | log | length, update |   before the message's other records; only after the edge has requested it
 //
 // Each "asked" is a message whose sender requested a receipt: | id | sequence | from | timestamp | read (1 byte) |. An
 // answer ends with a name and an avatar if its flags include answerFace, or with a chat list if they include
@@ -61,6 +64,8 @@ const (
 	recordRevoke    byte = 12
 	recordPiece     byte = 7
 	recordChat      byte = 8
+
+	recordDirectUpdate byte = 9
 
 	// flagLost means that records were dropped before this message, because the edge read too slowly. The edge must
 	// register everything again.
@@ -178,11 +183,23 @@ func (p presence) append(b []byte) []byte {
 	return bin.AppendString(appendLog(append(b, kind), p.log), p.user)
 }
 
+// directRequest starts or stops the direct updates of a conversation for a user. See direct_edge.go.
+type directRequest struct {
+	on   bool
+	log  state.LogKey
+	user wire.UserID
+}
+
+func (d directRequest) append(b []byte) []byte {
+	return bin.AppendBool(bin.AppendString(appendLog(append(b, recordDirect), d.log), d.user), d.on)
+}
+
 // requestReceiver handles the records of an edge's message.
 type requestReceiver interface {
 	register(registration)
 	drop(state.LogKey)
 	presence(presence)
+	direct(directRequest)
 }
 
 // readRequests decodes an edge's message, and passes each record to the receiver.
@@ -203,6 +220,10 @@ func readRequests(b []byte, to requestReceiver) error {
 			p := presence{arrives: kind == recordArrive, log: readLog(r), user: wire.UserID(readID(r))}
 			if r.Err() == nil {
 				to.presence(p)
+			}
+		case recordDirect:
+			if d := (directRequest{log: readLog(r), user: wire.UserID(readID(r)), on: r.Bool()}); r.Err() == nil {
+				to.direct(d)
 			}
 		default:
 			r.Fail(errBadMessage)
@@ -408,6 +429,7 @@ type receiver interface {
 	revoked(state.LogKey, wire.UserID)
 	piece(*Piece)
 	chatUpdated(state.LogKey, *ChatUpdate)
+	directUpdate(state.LogKey, *ChatUpdate)
 }
 
 func readMessageHeader(r *bin.Reader) messageHeader {
@@ -453,6 +475,8 @@ func readRecords(r *bin.Reader, to receiver) error {
 			readPiece(r, to)
 		case recordChat:
 			readChatUpdate(r, to)
+		case recordDirectUpdate:
+			readDirectUpdate(r, to)
 		case recordWill:
 			if w := readWill(r); r.Err() == nil {
 				to.willReceived(w)

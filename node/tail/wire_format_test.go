@@ -188,6 +188,7 @@ type wishes []byte
 
 func (w *wishes) register(g registration) { *w = g.append(*w) }
 func (w *wishes) drop(log state.LogKey)   { *w = appendDrop(*w, log) }
+func (w *wishes) direct(d directRequest)  { *w = d.append(*w) }
 func (w *wishes) presence(p presence)     { *w = p.append(*w) }
 
 func wishMessage() []byte {
@@ -232,7 +233,7 @@ func FuzzHubMessage(f *testing.F) {
 		tail := newShardTail(e, 1)
 		r := &reader{user: "ann", late: make(chan struct{}, 1)}
 		for _, after := range []wire.Offset{0, 4} {
-			sub, err := tail.subscribe(Request{Log: logOf(tea), User: "ann", After: after, Sink: r, Set: &Set{}, Done: func(Started, error) {}})
+			sub, err := tail.subscribe(Request{Log: logOf(tea), User: "ann", After: after, Sink: r, Set: &Set{}, Done: func(Started, error) {}}, false)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -249,7 +250,10 @@ func FuzzHubMessage(f *testing.F) {
 // different versions say to each other.
 func TestGoldenMessages(t *testing.T) {
 	got := fmt.Sprintf("open %x\nwishes %x\nhub %x\n", EncodeOpen(12, "n1/a"), wishMessage(), hubMessage())
+	got += fmt.Sprintf("direct request %x\ndirect update %x\n", directRequest{true, logOf(tea), "ann"}.append(nil), appendDirectUpdate(nil, logOf(tea), []byte("update")))
 	golden.Check(t, "messages", got)
 }
 
 func (*records) chatUpdated(state.LogKey, *ChatUpdate) {}
+
+func (*records) directUpdate(state.LogKey, *ChatUpdate) {}

@@ -34,20 +34,32 @@ func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.User
 }
 
 // CanFollow is like CanRead, but also returns the user's read cursor.
-func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, wire.Seq, error) {
-	v, err := s.View()
-	if err != nil {
-		return Access{}, 0, err
+func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.UserID) (a Access, read wire.Seq, err error) {
+	var refusal kernel.Refusal
+	err = s.Peek(func(r kernel.Reader) {
+		var c *conversation
+		c, a, refusal = loadAccess(r, conversationScope(app, id), user)
+		if refusal == kernel.None && user != "" && (a.Policy.Members || c.isBroadcasts()) {
+			read = c.cursorOf(r, user).Read
+		}
+	})
+	if err == nil && refusal != kernel.None {
+		err = &kernel.RefusedError{Refusal: refusal}
 	}
-	c, a, refused := access(v, conversationScope(app, id), user)
-	if refused != nil {
-		return Access{}, 0, closeRefused(v, refused)
+	return a, read, err
+}
+
+// loadAccess loads a conversation and the part of it that a reader may see, or returns why they may not read it.
+func loadAccess(r kernel.Reader, s kernel.Scope, user wire.UserID) (*conversation, Access, kernel.Refusal) {
+	c := loadConversation(r, s)
+	if isOthersThread(wire.ConversationID(s.Root), user) {
+		return nil, Access{}, kernel.NotMember
 	}
-	var read wire.Seq
-	if user != "" && (a.Policy.Members || c.isBroadcasts()) {
-		read = c.cursorOf(v, user).Read
+	if refusal := c.live(r.Now()); refusal != kernel.None {
+		return nil, Access{}, refusal
 	}
-	return a, read, v.Close()
+	a, refusal := c.readAccess(r, user)
+	return c, a, refusal
 }
 
 // conversationView is a conversation together with the snapshot from which a query reads its rows.
@@ -62,17 +74,11 @@ type conversationView struct {
 
 // access opens a conversation for a reader, or returns why they may not read it.
 func access(v *kernel.View, s kernel.Scope, user wire.UserID) (conversationView, Access, *kernel.RefusedError) {
-	c := conversationView{conversation: loadConversation(v, s), v: v}
-	if isOthersThread(wire.ConversationID(s.Root), user) {
-		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: kernel.NotMember}
-	}
-	if r := c.live(v.Now()); r != kernel.None {
-		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
-	}
-	a, r := c.access(user)
+	loaded, a, r := loadAccess(v, s, user)
 	if r != kernel.None {
 		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
 	}
+	c := conversationView{conversation: loaded, v: v}
 	if c.concealed = a.ConcealsOthers(user); a.hides {
 		m, _ := loadMember(v, s, user)
 		c.hidden = loadHidden(v, s, &m, a.AfterSeq)
@@ -80,7 +86,7 @@ func access(v *kernel.View, s kernel.Scope, user wire.UserID) (conversationView,
 	return c, a, nil
 }
 
-func (c conversationView) access(user wire.UserID) (Access, kernel.Refusal) {
+func (c *conversation) readAccess(r kernel.Reader, user wire.UserID) (Access, kernel.Refusal) {
 	a := Access{
 		First: 1, Last: c.head.offset, LastSeq: c.head.seq, Floor: c.head.floorOffset, Policy: c.info.Policy,
 	}
@@ -88,25 +94,25 @@ func (c conversationView) access(user wire.UserID) (Access, kernel.Refusal) {
 		return a, kernel.None
 	}
 	if !a.Policy.Members {
-		return a, orBanned(c.conversation, c.v, user, kernel.None)
+		return a, orBanned(c, r, user, kernel.None)
 	}
-	m, ok := loadMember(c.v, c.scope, user)
+	m, ok := loadMember(r, c.scope, user)
 	if !ok {
-		return Access{}, orBanned(c.conversation, c.v, user, kernel.NotMember)
+		return Access{}, orBanned(c, r, user, kernel.NotMember)
 	}
 	more := m.more()
 	a.Role, a.First, a.AfterSeq, a.hides = m.Role, max(1, more.ClearedOffset), m.visibleAfter(&a.Policy), more.Hidden > 0
 	if !a.Policy.Past {
-		a.First = max(a.First, m.JoinedOffset, c.offsetAfterImported(m.JoinedSeq))
+		a.First = max(a.First, m.JoinedOffset, c.offsetAfterImported(r, m.JoinedSeq))
 	}
 	return a, kernel.None
 }
 
 // offsetAfterImported returns the offset after an imported message, or 0. An import can put messages that were sent
 // before a member joined behind the entry that added them.
-func (c conversationView) offsetAfterImported(seq wire.Seq) wire.Offset {
+func (c *conversation) offsetAfterImported(r kernel.Reader, seq wire.Seq) wire.Offset {
 	if seq > c.head.floorSeq && seq <= c.head.imported.Last {
-		if m := loadMessage(c.v, c.scope, seq); m != nil {
+		if m := loadMessage(r, c.scope, seq); m != nil {
 			return m.Offset + 1
 		}
 	}
@@ -136,7 +142,7 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 		if isOthersThread(id, u) {
 			one.Refusal = kernel.NotMember
 		} else if refusal == kernel.None {
-			one.Access, one.Refusal = c.access(u)
+			one.Access, one.Refusal = c.readAccess(v, u)
 		}
 		results = append(results, one)
 	}
@@ -154,7 +160,7 @@ func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}
 	}
 	if c.isBroadcasts() {
-		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // as in [conversationView.access]; otherwise a chat list could show a log that the user cannot read
+		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // as in [conversation.readAccess]; otherwise a chat list could show a log that the user cannot read
 			return nil, Member{}, &kernel.RefusedError{Refusal: r}
 		}
 		return c, broadcastReader(reader), nil

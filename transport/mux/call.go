@@ -44,6 +44,24 @@ func (m *Mux) CallAsync(to wire.NodeID, method uint8, body []byte, done func(ans
 	m.startCall(to, method, body, done)
 }
 
+// CallOneWay sends a request to another node, which does not respond. So the caller does not learn whether the request
+// has arrived, or what its result was. The body is not retained.
+func (m *Mux) CallOneWay(to wire.NodeID, method uint8, body []byte) error {
+	err := ErrClosed
+	if p := m.peer(to); p != nil {
+		_, err = p.call(method, body, nil)
+	}
+	if err != nil {
+		m.counters.refused.Add(1)
+		return unavailable(to, err)
+	}
+	return nil
+}
+
+// oneWayID is the id of a call that needs no response. A node of an earlier release responds anyway, which the caller
+// ignores.
+const oneWayID = 0
+
 // startCall queues a call, and returns its peer and id. The peer is nil if the call was refused or is local.
 func (m *Mux) startCall(to wire.NodeID, method uint8, body []byte, done func([]byte, error)) (*peer, uint64) {
 	if to == m.self {
@@ -64,7 +82,7 @@ func (m *Mux) startCall(to wire.NodeID, method uint8, body []byte, done func([]b
 	return p, id
 }
 
-// call registers a pending call, queues its request, and returns the call's id.
+// call registers a pending call, queues its request, and returns the call's id. If done is nil, the call is one-way.
 func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -77,11 +95,14 @@ func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64
 	case p.mu.q.bytes(classCall)+len(body) > p.m.opts.MaxCallBytes, len(p.mu.calls) >= p.m.opts.MaxCalls:
 		return 0, ErrOverloaded
 	}
-	p.mu.nextID++
-	id := p.mu.nextID
-	p.mu.calls[id] = done
-	if l := p.mu.link; l != nil {
-		l.expectResponseLocked()
+	id := uint64(oneWayID)
+	if done != nil {
+		p.mu.nextID++
+		id = p.mu.nextID
+		p.mu.calls[id] = done
+		if l := p.mu.link; l != nil {
+			l.expectResponseLocked()
+		}
 	}
 	var h headerBuffer
 	p.mu.q.put(classCall, append(appendID(h[:0], kindCall, id), method), body)
@@ -117,7 +138,7 @@ func (l *link) serve(d message) {
 		return
 	}
 	l.p.m.handler.Call(l.p.id, d.method, bytes.Clone(d.body), a.reply)
-	if !a.replied.Load() {
+	if !a.replied.Load() && d.id != oneWayID {
 		l.noteCall()
 	}
 }
@@ -129,7 +150,9 @@ func (a *incomingCall) reply(body []byte, err error) {
 		return
 	}
 	l, p := a.l, a.l.p
-	l.serving.Add(-1)
+	if l.serving.Add(-1); a.id == oneWayID {
+		return
+	}
 	if err == nil && len(body) > MaxMessageBytes {
 		err = ErrTooLarge
 	}

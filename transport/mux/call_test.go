@@ -84,6 +84,34 @@ func TestAnswersLateAndOnce(t *testing.T) {
 	})
 }
 
+func TestOneWayCallsHaveNoResponse(t *testing.T) {
+	bubble(t, func(t *testing.T, w *world) {
+		var got []byte
+		caller := w.start("n1", &handler{})
+		callee := w.start("n2", &handler{call: func(_ wire.NodeID, _ uint8, body []byte, reply func([]byte, error)) {
+			got = append(got, body...)
+			reply(body, nil)
+		}})
+		w.mustCall("n1", "n2")
+		got = nil
+		before := callee.Metrics().Messages
+		for _, body := range []string{"a", "b", "c"} {
+			if err := caller.CallOneWay("n2", 1, []byte(body)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		time.Sleep(50 * time.Millisecond) // virtual time
+		synctest.Wait()
+		if sent := callee.Metrics().Messages - before; string(got) != "abc" || sent != 0 {
+			t.Errorf("the callee got %q, and sent %d messages", got, sent)
+		}
+		w.stop("n1")
+		if err := caller.CallOneWay("n2", 1, nil); !errors.Is(err, ErrClosed) {
+			t.Errorf("a closed mux returned %v", err)
+		}
+	})
+}
+
 func TestErrorsCross(t *testing.T) {
 	bubble(t, func(t *testing.T, w *world) {
 		sent := &wire.Error{Code: wire.CodeNotLeader, Op: "message.send", Text: "ask n3", Leader: "n3", Err: errors.New("secret")}

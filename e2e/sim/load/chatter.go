@@ -33,6 +33,9 @@ type chatter struct {
 		draft client.Draft
 	}
 
+	open   *client.Subscription // the chat that is open, or nil
+	openID wire.ConversationID
+
 	list   *client.ChatList
 	mu     sync.Mutex
 	pushed map[wire.UserID]client.Person
@@ -47,9 +50,26 @@ func (h *chatter) work(ctx context.Context) {
 	acts, usual := chatterActs(), h.workload.crew.opts.Chatting
 	for clock.Sleep(ctx, min(time.Duration(h.rng.ExpFloat64()*float64(usual)), 4*usual)) == nil {
 		if h.ready(ctx) {
+			h.openNewest(ctx)
 			oneOf(h.rng, acts...)(ctx, h)
 		}
 	}
+}
+
+// openNewest opens the first chat of the list, and closes the previous one. So a chat's list updates alternate between
+// their two routes: through the user's leader, and directly from the conversation's.
+func (h *chatter) openNewest(ctx context.Context) {
+	rows, _ := h.list.All()
+	if len(rows) == 0 || h.open != nil && rows[0].ID == h.openID {
+		return
+	}
+	if h.open != nil {
+		h.open.Close()
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	h.openID = rows[0].ID
+	h.open, _ = h.q.Conversation(h.openID).Subscribe(ctx, rows[0].LastOffset) // nil after an error
 }
 
 // visit runs a guest: it signs in after a random delay and, unless stays is true, later signs out for good.
@@ -114,7 +134,7 @@ func (h *chatter) signOut() {
 	}
 	_ = h.q.Close() // the connection may already be broken
 	h.reader.Wait()
-	h.q, h.watching, h.streaming = nil, false, false
+	h.q, h.open, h.watching, h.streaming = nil, nil, false, false
 	h.workload.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-out"}}})
 }
 

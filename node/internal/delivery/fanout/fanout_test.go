@@ -83,6 +83,11 @@ func (w *world) CallAsync(_ wire.NodeID, _ uint8, frame []byte, done func([]byte
 	done(nil, err)
 }
 
+func (w *world) CallOneWay(to wire.NodeID, method uint8, frame []byte) (failure error) {
+	w.CallAsync(to, method, frame, func(_ []byte, err error) { failure = err })
+	return failure
+}
+
 func (w *world) intercept(before func(kernel.Command) error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -273,8 +278,13 @@ func sampleFrame() []byte {
 }
 
 func TestFrame(t *testing.T) {
-	records, err := decodeFrame(sampleFrame())
-	golden.Check(t, "frame", fmt.Sprintf("%x\n%+v, %v\n", sampleFrame(), records, err))
+	served := record{ChatRef: state.ChatRef{App: "app", User: "tom", Conversation: "tea"}, served: "n2", update: []byte("u")}
+	var got string
+	for _, frame := range [][]byte{sampleFrame(), served.appendTo(nil)} {
+		records, err := decodeFrame(frame)
+		got += fmt.Sprintf("%x\n%+v, %v\n", frame, records, err)
+	}
+	golden.Check(t, "frame", got)
 }
 
 func FuzzFrame(f *testing.F) {

@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -29,6 +30,7 @@ const (
 // members.
 type publisher struct {
 	chats   state.Chats
+	hub     *tail.Hub
 	backlog *backlog
 	send    func([]record) // must not retain the records' update bytes
 	shown   func(wire.AppID) properties.Names
@@ -55,7 +57,7 @@ func (p *publisher) run(ctx context.Context, onScanned func()) {
 			err = p.chats.Updates(dirty, p.publish)
 			p.flush()
 		}
-		if err != nil {
+		if p.hub.Flush(); err != nil {
 			p.logger.Warn("cannot read chat updates", "error", err)
 			p.backlog.recordLoss()
 			_ = clock.Sleep(ctx, propose.RetryDelay) // the loop ends with ctx
@@ -117,7 +119,9 @@ func (p *publisher) publish(mark state.DirtyMark, updates []state.ChatUpdate) {
 		u, begin := &updates[i], len(p.encoded)
 		p.encoded = state.AppendPeerValue(p.encoded, u)
 		ref := state.ChatRef{App: mark.App, User: u.User, Conversation: mark.Conversation, Peer: u.Preview.Peer}
-		if p.records = append(p.records, record{ChatRef: ref, revision: u.Preview.Revision(), update: p.encoded[begin:]}); len(p.encoded) > sendBytes {
+		r := record{ChatRef: ref, revision: u.Preview.Revision(), update: p.encoded[begin:]}
+		r.served = p.hub.QueueDirect(ref, r.update)
+		if p.records = append(p.records, r); len(p.encoded) > sendBytes {
 			p.flush()
 		}
 	}

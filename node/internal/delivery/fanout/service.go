@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"sync"
+	"time"
 
 	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/node/internal/router/peer"
@@ -15,6 +16,8 @@ import (
 // Cluster is the interface through which a [Service] uses its node.
 type Cluster interface {
 	peer.Caller
+	// CallOneWay is like CallAsync, but has no response.
+	CallOneWay(to wire.NodeID, method uint8, body []byte) error
 	// Leader returns the shard of a slot, and the node that most likely leads it.
 	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
 	// Elected records a slot's new leader, which Leader returns from then on.
@@ -38,8 +41,10 @@ type Cluster interface {
 //
 //  1. The [publisher] at the conversation's leader computes each member's update: the preview, unread counts and new
 //     messages. The service sends the updates to the leaders of the members' slots, in one frame for each node.
+//     If a member has the conversation open, their update also goes straight to their node, together with the log's
+//     entry (see [tail.Hub.QueueDirect]).
 //
-//  2. Each of those leaders adds the member's own settings, and passes the update to the nodes with the member's
+//  2. Each of those leaders adds the member's own settings, and passes the update to the other nodes with the member's
 //     sessions. The leader remembers the update's revision, so that a read of the list recognizes the stored row as
 //     stale.
 //
@@ -68,12 +73,17 @@ type Service struct {
 	queues map[wire.NodeID]*queue
 }
 
-// queue holds the updates for another node. One frame is in flight while the next one fills.
+// queue holds the updates for another node. A frame after a quiet moment needs no response. Otherwise one frame is in
+// flight while the next one fills, which keeps a busy node's frames few and in order.
 type queue struct {
 	node    wire.NodeID
 	frame   []byte
 	sending bool
+	sentAt  time.Time
 }
+
+// quietAfter is how long a queue must have sent nothing, for its next frame to need no response.
+const quietAfter = 2 * time.Millisecond
 
 // maxFrameBytes bounds the frame that waits in a queue. Further updates are dropped.
 const maxFrameBytes = 2 << 20
@@ -102,7 +112,7 @@ func (s *Service) runTerm(ctx context.Context, sh *Shard, t *term) {
 	defer jobs.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	p := &publisher{chats: sh.chats, backlog: t.backlog, send: s.send, shown: s.cluster.ListProperties, logger: s.logger}
+	p := &publisher{chats: sh.chats, hub: sh.hub, backlog: t.backlog, send: s.send, shown: s.cluster.ListProperties, logger: s.logger}
 	jobs.Go(func() { p.run(ctx, sync.OnceFunc(func() { close(t.scanned) })) })
 	st := &storer{cluster: s.cluster, backlog: t.backlog, permits: sh.storing, logger: s.logger, failed: make(chan struct{}, 1)}
 	jobs.Go(func() { st.run(ctx) })
@@ -173,15 +183,22 @@ func (s *Service) flush(q *queue) {
 		s.mu.Unlock()
 		return
 	}
-	q.frame = nil
+	now := time.Now()
+	quiet := now.Sub(q.sentAt) >= quietAfter
+	q.frame, q.sentAt = nil, now
 	s.mu.Unlock()
-	s.cluster.CallAsync(q.node, route.MethodChatUpdates, frame, func(_ []byte, err error) {
+	sent := func(_ []byte, err error) {
 		s.logLoss(err)
 		s.flush(q)
-	})
+	}
+	if quiet {
+		sent(nil, s.cluster.CallOneWay(q.node, route.MethodChatUpdates, frame))
+	} else {
+		s.cluster.CallAsync(q.node, route.MethodChatUpdates, frame, sent)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if q.frame == nil && cap(frame) <= sendBytes { // reuse the buffer, which CallAsync has copied
+	if q.frame == nil && cap(frame) <= sendBytes { // reuse the buffer, which the call has copied
 		q.frame = frame[:0]
 	}
 }

@@ -116,8 +116,9 @@ func (s *Shard) deliver(d *delivery) error {
 	keeps := s.hub.KeepsChatUpdates()
 	for i := range d.records {
 		r := &d.records[i]
-		if log := (state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}); keeps || s.hub.HasSubscribers(log) {
-			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update})
+		log := state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}
+		if needed, _ := s.hub.FollowedElsewhere(log, r.served); needed || keeps {
+			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update, Served: r.served})
 		}
 	}
 	if len(d.refs) == 0 {

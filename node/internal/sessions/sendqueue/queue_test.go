@@ -69,3 +69,24 @@ func TestAwaitRoom(t *testing.T) {
 		check(false, time.Millisecond)
 	})
 }
+
+func TestHeldFramesShareAWrite(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var q Queue[string]
+		s := &slowSocket{}
+		q.Init(s)
+		for _, step := range []func(){
+			q.HoldLocked, func() { q.AddLocked("a", 1) }, q.HoldLocked, q.ReleaseLocked, func() { q.AddLocked("b", 1) }, q.ReleaseLocked,
+			q.HoldLocked, func() { q.AddLocked("c", 1) }, func() { q.CloseLocked(7, "bye") }, // closing ignores the hold
+		} {
+			q.Lock()
+			step()
+			q.Unlock()
+			time.Sleep(time.Minute) // virtual time
+		}
+		q.Wait()
+		if got, want := strings.Join(s.calls, ", "), "[a b] 2, [c] 1, 7 bye"; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	})
+}
