@@ -3,12 +3,14 @@ package node
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -104,5 +106,23 @@ func TestCutOffEdgeDistrustsItsFilter(t *testing.T) {
 		c.join(edge)
 		time.Sleep(10 * time.Second) // of the bubble's clock
 		c.wantPairs(edge, 0, "ann")
+	})
+}
+
+func TestErasureOutlastsTheMetaLeader(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.shut(c.dial("ann", c.nodes[0], nil))
+		leader := c.nodes[slices.IndexFunc(c.nodes, func(n *testNode) bool { return n.node.meta.IsLeader() })]
+		at := c.other(leader)
+		c.crash(leader)
+		time.Sleep(100 * time.Millisecond) // of the bubble's clock: calls to the leader now fail at once
+		_, err := at.node.eraser.Erase(t.Context(), state.Erasure{App: testApp, User: "ann"}, erasure.ByAdmin)
+		if !strings.Contains(fmt.Sprint(err), "still on a disk") {
+			t.Fatalf("got %v, want only the dead node's disk to be left", err)
+		}
+		c.start(leader)
+		c.awaitServing(leader)
+		c.settle()
+		c.wantPairs(at, 0, "ann")
 	})
 }

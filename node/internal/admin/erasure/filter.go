@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/router/propose"
@@ -71,7 +72,8 @@ func (f *Filters) propose(ctx context.Context, c cluster.MarkErased) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*propose.Timeout) // outlasts an election
 	defer cancel()
 	for {
-		if err := propose.Meta(ctx, f.Meta, c); !errors.Is(err, cluster.ErrUncertain) || ctx.Err() != nil {
+		// A call to a leader that has just died fails at once, until another is elected.
+		if err := propose.Meta(ctx, f.Meta, c); !errors.Is(err, cluster.ErrUncertain) || clock.Sleep(ctx, propose.RetryDelay) != nil {
 			return err
 		}
 	}
