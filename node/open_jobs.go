@@ -76,8 +76,8 @@ func (n *Node) newDataJobs() {
 	}
 
 	n.erasures = &backups.Journal{Meta: n.meta, Objects: shards.Objects(), Wall: n.env.Wall}
-	n.restorer.Journal = n.erasures
-	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.erasures, n.planner.World, n.router, n.mux, shards.Objects())
+	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.planner.World, n.router, n.mux, shards.Objects())
+	n.eraser.Journal, n.restorer.Journal = n.erasures, n.erasures
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
 }

@@ -24,8 +24,8 @@ const Level = 23
 // the deletion of an app, and no client can read them.
 const (
 	Owner  wire.AppID = "~cluster"
-	Class             = "_Erasure"
-	Column            = "record"
+	Class  string     = "_Erasure"
+	Column string     = "record"
 )
 
 // Record describes the latest erasure of one id in one app. It is stored as JSON.

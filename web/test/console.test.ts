@@ -1,7 +1,7 @@
 // The tests share one cluster and one tab, and run in order.
 import { connect, signToken, type Client } from "@quorate/client";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -251,6 +251,26 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
       .first()
       .textContent();
     expect(readdirSync(path.join(dir, "backups"))).toContain(id);
+
+    const passphrase = `${dir}-passphrase`;
+    writeFileSync(passphrase, "four words of passphrase");
+    const shows = (name: string, encrypted: string) =>
+      expect
+        .poll(() => tab.card("Schedule").textContent(), { timeout: 20_000 })
+        .toMatch(new RegExp(`backups-${name}.*Encrypted${encrypted}`));
+    for (const [name, file] of Object.entries({ a: passphrase, b: "" })) {
+      await tab.act("Edit schedule", undefined, {
+        Location: `${dir}-${name}`,
+        "Passphrase file": file,
+      });
+      await shows(name, "Yes");
+    }
+    await tab.press("Edit schedule");
+    await tab.dialog.getByLabel("Do not encrypt").check();
+    await tab.confirm({ Location: `${dir}-c` });
+    await tab.dialog.waitFor({ state: "detached" });
+    await shows("c", "No");
+    await tab.sees("not encrypted");
   });
 
   test("settings change only in the selected app", async () => {

@@ -49,8 +49,10 @@ type Journal interface {
 // TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into every text field of every operation,
 // erases the user, and searches all rows, files and responses.
 type Eraser struct {
+	// Journal must be set before the first erasure.
+	Journal Journal
+
 	filters *Filters
-	journal Journal
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World
 	router  *route.Router
@@ -59,8 +61,8 @@ type Eraser struct {
 }
 
 // NewEraser returns an eraser. world finds the leaders of all shards.
-func NewEraser(filters *Filters, journal Journal, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
-	return &Eraser{filters: filters, journal: journal, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
+func NewEraser(filters *Filters, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
+	return &Eraser{filters: filters, table: filters.Meta.Table, world: world, router: router, mux: peers, objects: objects}
 }
 
 // Origin says who has asked for an erasure.
@@ -105,7 +107,7 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin)
 		}
 	}
 	proof.NothingFound = proof.Rows <= ownRows
-	if err := e.journal.Add(ctx, target); err != nil {
+	if err := e.Journal.Add(ctx, target); err != nil {
 		return proof, fmt.Errorf("record the erasure for restores: %w", err)
 	}
 	err = e.purgeFully(ctx, request, sweeps, &proof)
