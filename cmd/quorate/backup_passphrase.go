@@ -46,6 +46,13 @@ func (c *backupPassphraseCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	// The same one is no mistake in the last step of a change-over, when a schedule's file has the new passphrase.
+	if old, err := passphrase.Read(c.PassphraseFile); err == nil && old == next {
+		if c.KeepOld {
+			return misused("both files have the same passphrase, so --keep-old has none to keep: give the old one in --passphrase-file")
+		}
+		e.say("warning: both files have the same passphrase, which stays valid")
+	}
 	archive, err := c.open(ctx, e, backup.Options{})
 	// An earlier run may have changed it. With --keep-old it has not, and going on would drop the real old passphrase.
 	changed := errors.Is(err, backup.ErrWrongPassphrase) && !c.KeepOld

@@ -30,6 +30,11 @@ func TestPassphraseCommandCanBeRepeated(t *testing.T) {
 	if err := typo.Run(t.Context(), e); !errors.Is(err, backup.ErrWrongPassphrase) {
 		t.Errorf("--keep-old with a wrong passphrase: %v", err)
 	}
+	same := c
+	same.PassphraseFile = next
+	if err := same.Run(t.Context(), e); err == nil || !strings.Contains(err.Error(), "the same passphrase") {
+		t.Errorf("--keep-old with the new passphrase as the old one: %v", err)
+	}
 	if _, err := c.open(t.Context(), e, backup.Options{}); err != nil {
 		t.Errorf("--keep-old has dropped the old passphrase: %v", err)
 	}
