@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"regexp"
 	"strings"
 	"time"
 
@@ -40,6 +41,10 @@ func (operatorSSOSetCmd) Help() string {
 Example: quorate operator sso set --issuer https://login.example.com --client-id quorate --client-secret-file secret.txt --console-url https://chat.example.com/console/ --role sre=full --role support=read-only`
 }
 
+// listedRole matches what a list of rules, such as "sre=full,support=read-only", would leave in a group's name. A comma
+// alone is no sign of a list, because a group from LDAP has commas.
+var listedRole = regexp.MustCompile(`=(full|read-only|moderator:[^,;]+)[,;][^=]+$`)
+
 // Run stores the settings.
 func (c *operatorSSOSetCmd) Run(ctx context.Context, e *env) error {
 	ttl, ok := parseDuration(c.Session)
@@ -53,6 +58,9 @@ func (c *operatorSSOSetCmd) Run(ctx context.Context, e *env) error {
 		at := strings.LastIndex(text, "=") // a group from LDAP has the character too
 		if at < 0 {
 			return misused("--role must be GROUP=ROLE, such as support=read-only")
+		}
+		if listedRole.MatchString(text[:at]) {
+			return misused("--role %q has several roles: repeat the flag for each group", text)
 		}
 		change.Roles = append(change.Roles, sso.Rule{Group: text[:at], Role: sso.Role(text[at+1:])})
 	}

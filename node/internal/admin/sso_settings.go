@@ -92,7 +92,7 @@ func ssoAfter(table *cluster.Table, change *sso.Change) (*cluster.SSO, error) {
 	}
 	switch {
 	case change.PublicClient == (next.ClientSecret != ""):
-		return nil, errors.New("either give the client's secret, or say that it is a public client")
+		return nil, errors.New("either give the client's secret (--client-secret-file), or say that it is a public client (--public-client)")
 	case len(next.ClientSecret) > maxClientSecretBytes:
 		return nil, fmt.Errorf("the client secret has more than %d bytes", maxClientSecretBytes)
 	}
