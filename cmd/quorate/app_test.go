@@ -26,6 +26,7 @@ func TestAppMisuse(t *testing.T) {
 		{"--app-setting: unknown setting", []string{"dev", "--app-setting", "x=y"}},
 		{"no server is known", []string{"app", "set", "leanmessage.edit="}},
 		{"no server is known", []string{"app", "show"}},
+		{"none.json, which is missing", []string{"app", "show"}},
 		{`Run "quorate app set --help"`, []string{"app", "set"}},
 		{`Run "quorate user ban --help"`, []string{"user", "ban"}},
 		{`Run "quorate --help"`, []string{"use"}},

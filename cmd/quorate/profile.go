@@ -196,6 +196,8 @@ func (c connection) profile() (profile, error) {
 		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // convert to UTF-8, because the profile may be saved as JSON
 	}
 	switch {
+	case len(p.Servers) == 0 && os.Getenv("QUORATE_PROFILE") != "":
+		return profile{}, misused("no server is known, because QUORATE_PROFILE names %s, which is missing or lists none: correct the variable, or add --server", os.Getenv("QUORATE_PROFILE"))
 	case len(p.Servers) == 0:
 		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev". On a node's machine, use sudo`)
 	case p.App == "" && !operatorkey.Is(p.MasterKey): // the app is optional with an operator key: the node then uses the operator app, which administers the cluster
