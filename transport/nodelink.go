@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"strings"
 	"sync"
 	"time"
 
@@ -162,9 +163,12 @@ func (l *nodeListener) logRefusal(conn *tls.Conn, err error) {
 	}
 	l.refusalLog.Do(func() {
 		logger := l.logger.With("remote", conn.RemoteAddr().String(), "error", err)
-		if isAlert(err) {
+		switch {
+		case isAlert(err):
 			logger.Warn("node connection refused by the caller: it expects another node at this address, or rejects this node's certificate")
-		} else {
+		case strings.Contains(err.Error(), joinProtocol): // crypto/tls has no type for it. Every start from seeds causes it.
+			l.logger.Info("a machine asks to join, but this node is starting or lacks the CA's key", "remote", conn.RemoteAddr().String())
+		default:
 			logger.Warn("node connection refused")
 		}
 	})
