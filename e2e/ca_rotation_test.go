@@ -32,7 +32,7 @@ func (c *Cluster) add(name string, tokenFlags ...string) int {
 	return i
 }
 
-// TestRotateCA rotates the CA twice, while a client sends through a keyless edge and must stay connected.
+// TestRotateCA rotates the CA three times. During the first two, a client sends through a keyless edge and must stay connected.
 func TestRotateCA(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -77,7 +77,13 @@ func TestRotateCA(t *testing.T) {
 		out, err := c.Try(nil, "cluster", "status")
 		return err == nil && !strings.Contains(out, "unfinished")
 	})
+	if again := c.Run(nil, "cert", "rotate"); again != prepared {
+		t.Errorf("the repeated command has begun another rotation, to %s", again)
+	}
 	c.expectCA(prepared, 1, n3, e1, e2)
+	if saved := must[[]byte](t)(os.ReadFile(c.profile)); strings.Count(string(saved), "BEGIN CERTIFICATE") != 1 {
+		t.Error("the profile still trusts the old CA")
+	}
 	refuses("rotated", "serve", "--join", oldToken, "--dir", t.TempDir(), "--port", fmt.Sprint(c.port(len(c.Nodes))))
 
 	// The second rotation is to the operator's CA, and leaves e2 out.
@@ -100,6 +106,10 @@ func TestRotateCA(t *testing.T) {
 	c.Restart(e1)
 	c.AwaitHealthy(e1, nil)
 	create(t, c, []string{c.QUIC(e1), c.QUIC(c.add("n4"))}) // with the CA in the profile
+	c.Run(nil, "node", "remove", "e2")
+	if before, third := must[[]byte](t)(os.ReadFile(c.CA())), c.Run(nil, "cert", "rotate"); third == string(before) {
+		t.Error("the command has not begun a rotation after one that it had seen end")
+	}
 	if log := c.Run(nil, "audit", "--json"); !strings.Contains(log, "/v1/cluster/ca/rotation") || strings.Contains(log, "PRIVATE") {
 		t.Errorf("the audit log: %s", log)
 	}

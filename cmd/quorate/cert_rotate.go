@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/carotation"
+	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -53,7 +54,7 @@ type rotationRun struct {
 
 // Run rotates the CA.
 func (c *certRotateCmd) Run(ctx context.Context, e *env) (err error) {
-	run := rotationRun{certRotateCmd: c, e: e, request: carotation.Request{Without: c.Without}}
+	run := rotationRun{certRotateCmd: c, e: e, request: carotation.Request{Resume: !c.Prepare, Without: c.Without}}
 	switch {
 	case c.NewCA != "":
 		if run.ca, err = loadCA(c.NewCA); err != nil {
@@ -80,9 +81,11 @@ func (c *certRotateCmd) Run(ctx context.Context, e *env) (err error) {
 		if done, err := run.handle(&status); done || err != nil {
 			return err
 		}
-		progress.report(e, cluster.Progress{Doing: run.describe(&status)})
+		if status.Active() {
+			progress.report(e, cluster.Progress{Doing: run.describe(&status)})
+		}
 	}
-	return errors.New(`stopped waiting. "quorate cluster status" warns while the rotation is unfinished: then run the command again`)
+	return errors.New("stopped waiting: run the command again to finish the rotation")
 }
 
 func (r *rotationRun) send(ctx context.Context) (status carotation.Status, err error) {
@@ -104,10 +107,12 @@ func (r *rotationRun) handle(s *carotation.Status) (done bool, _ error) {
 		}
 	}
 	switch {
-	case s.Phase == carotation.Done:
-		return true, r.finish(s, root)
 	case r.Prepare && s.Confirmed:
 		return false, errors.New("it is too late for --prepare: the nodes switch to the new CA as soon as all trust it. Run the command without that flag")
+	case s.Acknowledged:
+		return true, r.finish(s, root)
+	case s.Phase == carotation.Done: // the next request acknowledges it
+		return false, nil
 	case r.Prepare && s.Complete:
 		r.e.say("All nodes trust the new CA, and still use the old one. Make your clients trust both, and then run the command without --prepare.")
 		return true, nil
@@ -128,6 +133,9 @@ func (r *rotationRun) adopt(s *carotation.Status, root *x509.Certificate) error 
 		return fmt.Errorf("print the new CA: %w", err)
 	}
 	r.e.say("The new CA has the key %s.", shownKey(root.SubjectKeyId))
+	if s.Phase == carotation.Done && r.ca == nil {
+		r.e.say("An earlier run has begun this rotation, to a CA of %s, and it has ended since. For a newer CA, run the command again.", root.NotBefore.Format(time.DateOnly))
+	}
 	r.request = carotation.Request{ID: s.ID, Confirm: !r.Prepare}
 	return trustInProfile(root, nil)
 }
@@ -169,7 +177,7 @@ func trustInProfile(root *x509.Certificate, retired []string) error {
 		return err
 	}
 	trusted, _ := transport.ParseAuthorities([]byte(p.CA)) // none if the profile has no CA
-	if !slices.ContainsFunc(trusted, func(c *x509.Certificate) bool { return slices.Equal(c.Subject.Organization, root.Subject.Organization) }) {
+	if !slices.ContainsFunc(trusted, sameCluster(root)) {
 		return nil
 	}
 	trusted = slices.DeleteFunc(trusted, func(c *x509.Certificate) bool {
@@ -180,6 +188,26 @@ func trustInProfile(root *x509.Certificate, retired []string) error {
 		return fmt.Errorf("save the new CA in the profile: %w", err)
 	}
 	return nil
+}
+
+// sameCluster returns a test for the CAs of root's cluster.
+func sameCluster(root *x509.Certificate) func(*x509.Certificate) bool {
+	return func(c *x509.Certificate) bool { return slices.Equal(c.Subject.Organization, root.Subject.Organization) }
+}
+
+// withNodeCAs returns p with the CAs that a local node trusts, in place of its own copies of that cluster's CAs. So the
+// profile on each server follows a rotation, wherever the command has run. If the node's files cannot be read, p stays
+// as it is.
+func (p profile) withNodeCAs(config string) profile {
+	current := localCertificates(config, "QUORATE_TLS_CA", func(t *node.TLS) string { return t.CA })
+	saved, _ := transport.ParseAuthorities([]byte(p.CA)) // none if the profile has no CA
+	if len(current) > 0 && slices.ContainsFunc(saved, sameCluster(current[0])) {
+		others := slices.DeleteFunc(saved, func(c *x509.Certificate) bool {
+			return sameCluster(current[0])(c) || slices.ContainsFunc(current, c.Equal)
+		})
+		p.CA = string(carotation.Bundle(append(others, current...)...))
+	}
+	return p
 }
 
 // describe says what the rotation does. If a phase takes longer than usual, it also says whom the rotation waits for.

@@ -99,7 +99,7 @@ func readProfile(path string) (profile, error) {
 	if p.PublicURL != "" {
 		p.config = localConfig(path)
 	}
-	return p, nil
+	return p.withNodeCAs(cmp.Or(p.config, filepath.Join(filepath.Dir(path), nodeConfig))), nil
 }
 
 // store writes the profile to the file that commands use. Only the file's owner can read it.

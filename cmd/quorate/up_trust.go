@@ -26,15 +26,15 @@ func localConfig(profileFile string) string {
 	return filepath.Join(defaultDir, nodeConfig)
 }
 
-// localCertificates returns the certificates that a node presents to clients. It reads them from the file that the
-// node's setting tls.client names, and returns nil on failure. It does not validate the node's configuration, because
-// the configuration might depend on environment variables that only the systemd service has.
-func localCertificates(config string) []*x509.Certificate {
+// localCertificates returns the certificates in the file that one of a node's settings names, or the variable that
+// overrides it. It returns nil on failure. It does not validate the node's configuration, because the configuration
+// might depend on environment variables that only the systemd service has.
+func localCertificates(config, variable string, setting func(*node.TLS) string) []*x509.Certificate {
 	var cfg node.Config
 	if text, err := os.ReadFile(config); err != nil || toml.Unmarshal(textfile.Decode(text), &cfg) != nil {
 		return nil
 	}
-	path := cmp.Or(os.Getenv("QUORATE_TLS_CLIENT"), cfg.TLS.Client)
+	path := cmp.Or(os.Getenv(variable), setting(&cfg.TLS))
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(filepath.Dir(config), path)
 	}
@@ -50,7 +50,7 @@ func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
 	if p.config == "" || len(p.Servers) != 1 {
 		return conf
 	}
-	own := localCertificates(p.config)
+	own := localCertificates(p.config, "QUORATE_TLS_CLIENT", func(t *node.TLS) string { return t.Client })
 	server, err := url.Parse(p.Servers[0])
 	if err != nil || server.Hostname() == "" || len(own) == 0 {
 		return conf

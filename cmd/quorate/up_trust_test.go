@@ -54,3 +54,31 @@ func TestProfileOfUpTrustsTheNodesOwnCertificate(t *testing.T) {
 		}
 	}
 }
+
+func TestProfileBesideANodeFollowsItsCA(t *testing.T) {
+	newCA := func(cluster string) string {
+		ca, err := transport.NewCA(cluster, clock.System)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(ca.Pair().CertPEM())
+	}
+	dir, old, current, foreign := t.TempDir(), newCA("chat"), newCA("chat"), newCA("another")
+	if err := errors.Join(writeSecret(filepath.Join(dir, caCertificate), []byte(current)), writeSecret(filepath.Join(dir, nodeConfig), []byte(`tls.ca = "ca.crt"`))); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct{ dir, saved, want string }{
+		"after a rotation":   {dir, old, current},
+		"with a further CA":  {dir, old + foreign, foreign + current},
+		"of another cluster": {dir, foreign, foreign},
+		"without a CA":       {dir, "", ""},
+		"elsewhere":          {t.TempDir(), old, old},
+	} {
+		path := filepath.Join(c.dir, nodeProfile)
+		err1 := profile{CA: c.saved}.storeIn(path)
+		p, err2 := readProfile(path)
+		if err := errors.Join(err1, err2); err != nil || p.CA != c.want {
+			t.Errorf("%s: the profile trusts %s, want %s: %v", name, p.CA, c.want, err)
+		}
+	}
+}

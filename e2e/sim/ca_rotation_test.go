@@ -163,6 +163,8 @@ func caRotation(s *stage) {
 	if s.pki.mode == caOnNodes {
 		s.rotateWhileAway(s.nodes[1])
 		s.rotateWhileAway(s.edges[1])
+		s.returnAfterLeftOut(s.nodes[1])
+		s.returnAfterLeftOut(s.edges[1])
 	}
 }
 
@@ -181,6 +183,31 @@ func (s *stage) rotateWhileAway(m *machine) {
 	m.start()
 	time.Sleep(30 * time.Second)
 	s.expectOnlyCA(status)
+}
+
+// returnAfterLeftOut checks that a rotation does not cut off a member that was left out and runs again, and gives it
+// nothing until the operator repeats the command.
+func (s *stage) returnAfterLeftOut(m *machine) {
+	var status carotation.Status
+	post := func(request *carotation.Request) {
+		for began := time.Now(); time.Since(began) < restsWithin; time.Sleep(time.Second) {
+			if status = (carotation.Status{}); s.operate(s.ctx, http.MethodPost, carotation.Path, request, &status) == http.StatusOK {
+				return
+			}
+		}
+		s.problem("A37: the request %+v keeps failing", request)
+	}
+	m.alive().die(0, false)
+	post(&carotation.Request{Without: []wire.NodeID{m.id}})
+	m.start()
+	for range 2 {
+		time.Sleep(30 * time.Second)
+		post(&carotation.Request{ID: status.ID, Confirm: true})
+	}
+	if len(status.Waiting) != 1 || status.Waiting[0].Node != m.id || s.pki.read(m.id, "ca.pem"+carotation.PendingSuffix) != nil {
+		s.problem("A37: the rotation does not wait for %s, or has given it the key: %+v", m.id, status)
+	}
+	s.expectOnlyCA(s.rotate(func(r *carotation.Status) bool { return r.Phase == carotation.Done }))
 }
 
 // rotate acts as "quorate cert rotate", until it is satisfied.

@@ -20,9 +20,12 @@ type Request struct {
 	// CA is the certificate of a CA that the operator has made. It counts only without an ID, and supersedes an
 	// unfinished rotation to another CA. If it is empty, a node generates the CA.
 	CA string `json:"ca,omitempty"`
-	// Confirm sets [Rotation.Confirmed], if ID names the current rotation.
+	// Resume makes a request without an ID also resume a rotation that is done, but not acknowledged. An operator who
+	// repeats an interrupted command must not get a further CA, which their clients do not trust.
+	Resume bool `json:"resume,omitempty"`
+	// Confirm sets [Rotation.Confirmed] if ID names the current rotation, or [Rotation.Acknowledged] if that is done.
 	Confirm bool `json:"confirm,omitempty"`
-	// Without is added to [Rotation.Without].
+	// Without is added to [Rotation.Without]. A request without an ID also takes the members that run again off that list.
 	Without []wire.NodeID `json:"without,omitempty"`
 	// Supplies answers the [Report.Needs] of the last response, if the caller has the new CA's key.
 	Supplies map[wire.NodeID]Supply `json:"supplies,omitempty"`

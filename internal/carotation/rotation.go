@@ -40,7 +40,9 @@ type Rotation struct {
 	// Confirmed is set once the operator has the new CA. Until then the rotation stays in [Trust], because the switch
 	// would lock out a command line that has only the old one.
 	Confirmed bool `json:"confirmed,omitempty"`
-	// Without lists the members that the rotation neither waits for nor gives anything to.
+	// Acknowledged is set once the operator has seen the rotation done. See [Request.Resume].
+	Acknowledged bool `json:"acknowledged,omitempty"`
+	// Without lists the members that the rotation gives nothing to, and does not wait for while they are down.
 	Without []wire.NodeID `json:"without,omitempty"`
 	// Retired has the fingerprints of the old CAs, from [Retire] on. Nodes remove these, and not "all but the new one",
 	// so that a finished rotation never removes a CA that was added later.

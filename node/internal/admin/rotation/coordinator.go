@@ -104,16 +104,23 @@ func (c *Coordinator) record(ctx context.Context, request *carotation.Request) e
 	if err := c.checkAbsent(ctx, table, request.Without); err != nil {
 		return err
 	}
-	switch {
+	switch confirms := request.Confirm && request.ID == r.ID; {
+	case confirms && r.Phase == carotation.Done:
+		r.Acknowledged = true
+		return c.store(ctx, table, &r)
 	case request.ID != "":
-		r.Confirmed = r.Confirmed || request.Confirm && request.ID == r.ID
+		r.Confirmed = r.Confirmed || confirms
 	case request.CA != "":
 		r, err = c.beginWith(table, &r, request.CA)
-	case !r.Active():
+	case r.Active(), request.Resume && r.Phase == carotation.Done && !r.Acknowledged:
+	default:
 		r, err = c.generate(nil)
 	}
 	if err != nil || !r.Active() {
 		return err
+	}
+	if request.ID == "" && r.Phase != carotation.Retire {
+		_, r.Without = c.probe(ctx, table, r.Without)
 	}
 	r.Without = slices.Compact(slices.Sorted(slices.Values(append(r.Without, request.Without...))))
 	if len(r.Encode()) > maxStateBytes {
@@ -124,19 +131,28 @@ func (c *Coordinator) record(ctx context.Context, request *carotation.Request) e
 
 // checkAbsent refuses to leave out a member that is running, because that would cut it off.
 func (c *Coordinator) checkAbsent(ctx context.Context, table *cluster.Table, ids []wire.NodeID) error {
-	var nodes []cluster.Node
 	members := peer.MembersAndEdges(table)
 	for _, id := range ids {
-		i := slices.IndexFunc(members, func(n cluster.Node) bool { return n.ID == id })
-		if i < 0 {
+		if !slices.ContainsFunc(members, func(n cluster.Node) bool { return n.ID == id }) {
 			return refuse(`there is no node %.64q: "quorate node list" shows the names`, id)
 		}
-		nodes = append(nodes, members[i])
 	}
-	if up, _ := peer.Gather[carotation.Report](ctx, c.Call, nodes, route.MethodRotateCA, carotation.Supply{}); len(up) > 0 {
-		return refuse(`node %s is running, and cannot be left out: if it is in the wrong hands, run "quorate node remove %[1]s"`, up[0].Node)
+	if up, _ := c.probe(ctx, table, ids); len(up) > 0 {
+		return refuse(`node %s is running, and cannot be left out: if it is in the wrong hands, run "quorate node remove %[1]s"`, up[0])
 	}
 	return nil
+}
+
+// probe calls the members among ids, and gives them nothing.
+func (c *Coordinator) probe(ctx context.Context, table *cluster.Table, ids []wire.NodeID) (up, down []wire.NodeID) {
+	nodes := slices.DeleteFunc(peer.MembersAndEdges(table), func(n cluster.Node) bool { return !slices.Contains(ids, n.ID) })
+	_, down = peer.Gather[carotation.Report](ctx, c.Call, nodes, route.MethodRotateCA, carotation.Supply{})
+	for i := range nodes {
+		if !slices.Contains(down, nodes[i].ID) {
+			up = append(up, nodes[i].ID)
+		}
+	}
+	return up, down
 }
 
 // beginWith returns the rotation to the operator's CA.
@@ -176,7 +192,7 @@ func (c *Coordinator) generate(without []wire.NodeID) (carotation.Rotation, erro
 
 // store replaces the rotation that table has.
 func (c *Coordinator) store(ctx context.Context, table *cluster.Table, next *carotation.Rotation) error {
-	change := cluster.SetCARotation{Previous: table.Setting(cluster.SettingCARotation), Next: next.Encode(), RevokeTokens: next.Phase == carotation.Done}
+	change := cluster.SetCARotation{Previous: table.Setting(cluster.SettingCARotation), Next: next.Encode(), RevokeTokens: next.Phase == carotation.Done && !next.Acknowledged}
 	if change.Next == change.Previous {
 		return nil
 	}
@@ -245,7 +261,22 @@ func (c *Coordinator) gather(ctx context.Context, table *cluster.Table, r *carot
 	for i := range members {
 		calls.Go(func() { reports[i] = c.bring(ctx, table, r, ca, members[i].ID, supplies[members[i].ID]) })
 	}
+	returned := c.returned(ctx, table, r)
 	calls.Wait()
+	return append(reports, returned...)
+}
+
+// returned reports the members that were left out, and run again. They hold the rotation up, because it would cut them
+// off with their clients and replicas. They still get nothing until the operator asks, because a thief can best pose as
+// a member that is down.
+func (c *Coordinator) returned(ctx context.Context, table *cluster.Table, r *carotation.Rotation) (reports []carotation.Report) {
+	if r.Phase == carotation.Retire {
+		return nil // too late: some members refuse them already
+	}
+	up, _ := c.probe(ctx, table, r.Without)
+	for _, id := range up {
+		reports = append(reports, carotation.Report{Node: id, Problem: "it was left out, but is running again. Run the command again to include it, or remove it"})
+	}
 	return reports
 }
 
