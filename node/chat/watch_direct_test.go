@@ -204,6 +204,16 @@ func TestTimelineDoesNotWaitForTheDisk(t *testing.T) {
 	})
 }
 
+func TestFullQueueIsNotHeld(t *testing.T) {
+	withOpenChat(t, replicaCurrent, func(h *testHost, d *device, id wire.ConversationID) {
+		d.mu.Lock()
+		d.full = true
+		d.mu.Unlock()
+		h.send(id)
+		d.expectWrites("a message", "[log]")
+	})
+}
+
 func TestRemovedMemberGetsNoUpdates(t *testing.T) {
 	withOpenChat(t, replicaCurrent, func(h *testHost, d *device, _ wire.ConversationID) {
 		id := h.group("team", 3)

@@ -152,6 +152,7 @@ var (
 )
 
 func (w *worker) push(e *pb.Events) error {
+	defer w.releaseWrites() // a step may wait for room in the queue, which a hold would keep from draining
 	frame, err := protocol.EncodeEvents(e)
 	if err != nil {
 		return err

@@ -68,8 +68,11 @@ func (q *Queue[F]) AddLocked(frame F, size int) bool {
 }
 
 // HoldLocked keeps an idle queue from starting to write, until ReleaseLocked has been called as often. Frames that are
-// queued meanwhile share a write. A queue that is writing or closed ignores holds.
+// queued meanwhile share a write. A queue that is writing, closed or has maxHeldFrames ignores holds.
 func (q *Queue[F]) HoldLocked() { q.holds++ }
+
+// maxHeldFrames keeps a chain of overlapping holds from starving a busy session.
+const maxHeldFrames = 8
 
 // ReleaseLocked undoes one HoldLocked.
 func (q *Queue[F]) ReleaseLocked() {
@@ -132,7 +135,7 @@ func (q *Queue[F]) wakeLocked() {
 }
 
 func (q *Queue[F]) startLocked() {
-	if !q.draining && (q.holds == 0 || q.closed) {
+	if !q.draining && (q.holds == 0 || q.closed || len(q.frames) >= maxHeldFrames) {
 		q.draining = true
 		q.drainer.Add(1) // WaitGroup.Go would allocate a second closure
 		go q.drain()

@@ -90,3 +90,21 @@ func TestHeldFramesShareAWrite(t *testing.T) {
 		}
 	})
 }
+
+func TestManyFramesEndAHold(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var q Queue[string]
+		s := &slowSocket{}
+		q.Init(s)
+		q.Lock()
+		q.HoldLocked()
+		for range maxHeldFrames {
+			q.AddLocked("a", 1)
+		}
+		q.Unlock()
+		q.Wait()
+		if unsent := q.Unsent(); unsent != 0 {
+			t.Errorf("%d bytes are unsent", unsent)
+		}
+	})
+}
