@@ -6,9 +6,12 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
 	"fmt"
 	"image"
 	"image/png"
+	"net/http"
 	"os"
 	"slices"
 	"strings"
@@ -22,19 +25,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// TestMemoryLimit gives one node of three the minimum memory, and fills it with messages, photos and sessions.
+// TestMemoryLimit gives one node of three the minimum memory, and fills it with messages, photos, sessions and large requests.
 // GOMEMLIMIT stands in for a container's limit. The test samples the node's anonymous memory, which the kernel could
 // not take back.
 func TestMemoryLimit(t *testing.T) {
 	slow(t)
-	m := &memoryRun{Cluster: Start(t)}
+	m := &memoryRun{Cluster: Start(t, "--app-setting", "leanmessage.rest.open=on"), trust: &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS13}}
+	m.trust.RootCAs.AppendCertsFromPEM(sure(os.ReadFile(m.CA())))
 	m.Kill(0)
 	t.Setenv("GOMEMLIMIT", fmt.Sprint(memlimit.Minimum))
 	m.Restart(0)
 	m.awaitHealth(t)
 	m.watchPeak()
 
-	first := sure(m.dial("ann"))
+	first := sure(m.dial("ann", m.HTTP))
 	defer func() { _ = first.Close() }()
 	chat := first.Conversation(sure(first.Create(t.Context(), client.NewConversation{})).ID)
 	m.sendMessages(chat)
@@ -42,6 +46,7 @@ func TestMemoryLimit(t *testing.T) {
 	sessions := m.fill()
 	m.sendMessages(chat)
 	m.sendPhotos(chat)
+	m.readLargePages()
 
 	report, _ := m.Try(nil, "doctor")
 	log := string(sure(os.ReadFile(m.log(0))))
@@ -60,7 +65,8 @@ func TestMemoryLimit(t *testing.T) {
 type memoryRun struct {
 	*Cluster
 
-	peak atomic.Int64
+	trust *tls.Config
+	peak  atomic.Int64
 }
 
 func (m *memoryRun) small() wire.NodeID { return wire.NodeID(m.Nodes[0].Name) }
@@ -76,11 +82,11 @@ func (m *memoryRun) watchPeak() {
 }
 
 // dial signs in at the small node, or else at another.
-func (m *memoryRun) dial(user string) (*client.Client, error) {
+func (m *memoryRun) dial(user string, address func(node int) string) (*client.Client, error) {
 	ctx, cancel := context.WithTimeout(m.t.Context(), time.Minute)
 	defer cancel()
 	return client.Dial(ctx, client.Options{
-		Servers: []string{m.HTTP(0), m.HTTP(1)}, App: wire.AppID(m.App.ID), Key: m.App.Key, User: wire.UserID(user), Silence: time.Minute,
+		Servers: []string{address(0), address(1)}, TLS: m.trust, App: wire.AppID(m.App.ID), Key: m.App.Key, User: wire.UserID(user), Silence: time.Minute,
 	})
 }
 
@@ -121,6 +127,20 @@ func (m *memoryRun) sendPhotos(chat *client.Conversation) {
 	m.t.Logf("after photos: at most %d MiB", m.peak.Load()>>20)
 }
 
+// readLargePages requests the largest responses of the REST API, one at a time.
+func (m *memoryRun) readLargePages() {
+	rest := &limitsRun{Cluster: m.Cluster, client: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DisableKeepAlives: true}}}
+	for range 24 {
+		rest.must(call{method: http.MethodPost, path: "/1.1/classes/Text", body: `{"text":` + largestText() + `}`})
+	}
+	m.t.Logf("after large objects: at most %d MiB", m.peak.Load()>>20)
+	for path, want := range map[string]string{"classes/Text?limit=24": "400 memory limit", "classes/Text?limit=5": "200", "scan/classes/Text?limit=24": "200"} {
+		page := call{path: "/1.1/" + path, master: true}
+		m.await(path+" is answered", func() bool { return wanted(rest.do(page), want) })
+		m.t.Logf("after %s: at most %d MiB", path, m.peak.Load()>>20)
+	}
+}
+
 // progressivePhoto returns a gray picture in three channels without subsampling, followed by random bytes.
 func progressivePhoto() []byte {
 	const width, height = 4032, 3024
@@ -136,7 +156,7 @@ func progressivePhoto() []byte {
 		segment(0xda, 3, 1, 0, 2, 0, 3, 0, 0, 0, 0), make([]byte, width*height/64*3/8), []byte{0xff, 0xd9}, trailer)
 }
 
-// fill signs users in, who watch their chat lists, until 500 of them have had to go to the other node.
+// fill signs users in over WebSocket and QUIC, until 500 have had to go to the other node. They watch their chat lists.
 func (m *memoryRun) fill() (sessions []*client.Client) {
 	const maxSessions, overflow = 15_000, 500
 	var mu sync.Mutex
@@ -145,7 +165,11 @@ func (m *memoryRun) fill() (sessions []*client.Client) {
 		if elsewhere.Load() >= overflow {
 			return
 		}
-		q := sure(m.dial(fmt.Sprint("user", i)))
+		address := m.HTTP
+		if i%8 == 0 {
+			address = m.QUIC
+		}
+		q := sure(m.dial(fmt.Sprint("user", i), address))
 		m.t.Cleanup(func() { _ = q.Close() })
 		if err := q.Chats().Watch(m.t.Context(), 20); err != nil {
 			m.t.Errorf("watch the chat list: %v", err)
@@ -166,7 +190,7 @@ func (m *memoryRun) fill() (sessions []*client.Client) {
 
 func (m *memoryRun) awaitSignIn() {
 	for deadline, tick := time.Now().Add(2*time.Minute), time.Tick(500*time.Millisecond); time.Now().Before(deadline); <-tick {
-		q := sure(m.dial("late"))
+		q := sure(m.dial("late", m.HTTP))
 		at := q.Node()
 		if _ = q.Close(); at == m.small() {
 			return

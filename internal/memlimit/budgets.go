@@ -54,8 +54,16 @@ type Budgets struct {
 	ImageFiles, ImageRendering, ImageCache int64
 	// Requests is what all running requests may hold, before large ones are refused.
 	Requests int64
+	// SharedRequests takes its place while several large requests run. Each byte takes several of the process, and on a
+	// small node that is full of sessions, they must fit above RefuseAbove.
+	SharedRequests int64
 	// Unsent is what may wait for LeanMessage clients to read it, before large replies are refused.
 	Unsent int64
+	// Pages is the number of pages of results that may be built or wait for clients to read them. A page is up to half a
+	// MiB, so this bounds the memory that slow readers can make the node hold.
+	Pages int
+	// Searches is the number of searches of objects that may run. Their results count as Requests only on arrival.
+	Searches int
 	// Pending is the number of connections that have not signed in.
 	Pending int
 
@@ -94,13 +102,17 @@ func For(limit uint64) Budgets {
 	b.SearchFilters = max(m/32, scaled(64<<20))
 
 	b.ImageFiles, b.ImageRendering, b.ImageCache = min(m/16, MaxImageFiles), scaled(MaxImageRendering), min(m/32, 64<<20)
-	b.Requests = eighth
+	b.Requests, b.SharedRequests = eighth, eighth
 	b.Unsent = scaled(256 << 20)
+	b.Pages, b.Searches = int(max(scaled(512), 16)), int(max(scaled(16), 2))
 	b.Pending = int(min(max(m/8/pendingBytes, 64), MaxPending))
 
 	if b.Limit > 0 {
 		b.RefuseAbove = (b.Heap(true) - b.ImageFiles - b.ImageRendering) / 8 * 7
 		b.AcceptBelow = b.RefuseAbove / 10 * 9
+		if m < smallLimit {
+			b.SharedRequests = (b.Heap(true) - b.RefuseAbove) / 8
+		}
 	}
 	return b
 }

@@ -21,7 +21,17 @@ var (
 		"ask for fewer objects, filter by the value of a column, or split it into several requests")
 	ErrAnswer = errors.New("the answer would exceed the size limit of 25 MiB: ask for fewer objects, fewer keys or fewer includes")
 	ErrBusy   = errors.New("the node has no memory for another large request or answer now: retry shortly")
+	// ErrMemory is the ErrBusy of a request that exceeds the node's [Pool] by itself, so that a retry would not help.
+	ErrMemory error = memoryError{}
 )
+
+type memoryError struct{}
+
+func (memoryError) Error() string {
+	return "the request or its answer is too large for the node's memory limit: split it into several requests, or raise the limit"
+}
+
+func (memoryError) Unwrap() error { return ErrBusy }
 
 // Budget tracks the resources that one request has used. It is safe for concurrent use.
 type Budget struct {
@@ -111,18 +121,31 @@ func (b *Budget) Check() error {
 	return nil
 }
 
-// Answer counts bytes that are about to be added to the response, and returns [ErrAnswer] if they do not fit. Refused
+// Answer counts bytes that are about to be added to the response, and fails as [Budget.CheckAnswer] does. Refused
 // bytes are not counted, so a smaller item of a batch may still fit.
 func (b *Budget) Answer(bytes int64) error {
 	if b == nil {
 		return nil
 	}
-	if b.answer.Add(bytes) > MaxAnswer {
+	if err := b.CheckAnswer(b.answer.Add(bytes)); err != nil {
 		b.answer.Add(-bytes)
-		return ErrAnswer
+		return err
 	}
 	b.Hold(bytes)
 	return nil
+}
+
+// CheckAnswer returns [ErrAnswer] if a response of this size is too large, or [ErrMemory] if it is only too large for
+// this node.
+func (b *Budget) CheckAnswer(bytes int64) error {
+	switch {
+	case bytes > MaxAnswer:
+		return ErrAnswer
+	case b != nil && b.memory.pool != nil && bytes > b.memory.pool.answer:
+		return ErrMemory
+	default:
+		return nil
+	}
 }
 
 // Share returns a context for one of n queries that run at the same time on different shards. It divides the remaining

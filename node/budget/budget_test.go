@@ -112,6 +112,34 @@ func TestAdmission(t *testing.T) {
 	})
 }
 
+func TestSmallNodeRunsLargeRequestsAlone(t *testing.T) {
+	pool := NewPool(256 << 20)
+	for _, c := range []struct {
+		others, own int64
+		want        error
+	}{
+		{0, 20 << 20, nil},
+		{1 << 20, 20 << 20, nil},
+		{8 << 20, 1 << 20, nil},
+		{8 << 20, 4 << 20, ErrBusy},
+		{0, 30 << 20, ErrMemory},
+	} {
+		_, others := Begin(t.Context(), pool)
+		_, own := Begin(t.Context(), pool)
+		others.Hold(c.others)
+		own.Hold(c.own)
+		if err := own.CheckMemory(); !errors.Is(err, c.want) || errors.Is(err, ErrMemory) != errors.Is(c.want, ErrMemory) {
+			t.Errorf("%d bytes beside %d: %v, want %v", c.own, c.others, err, c.want)
+		}
+		others.End()
+		own.End()
+	}
+	_, b := Begin(t.Context(), pool)
+	if largest, more := b.Answer(5<<20), b.Answer(1<<20); largest != nil || !errors.Is(more, ErrMemory) {
+		t.Errorf("the largest response: %v; more: %v", largest, more)
+	}
+}
+
 // TestCredit: a part pays from its own credit first, and leaves none to the next.
 func TestCredit(t *testing.T) {
 	ctx, whole := Begin(t.Context(), nil)

@@ -21,14 +21,16 @@ const smallRequest = 256 << 10
 // each other forever. Above the hard limit, large requests are refused.
 type Pool struct {
 	soft, hard int64
+	shared     int64 // the hard limit for a request while others hold over half of this; lower only on a small node
+	answer     int64 // the largest response; the request that has the permit is not bound by hard
 	held       atomic.Int64
 	permit     chan struct{} // semaphore of size 1, held by the request that runs above the soft limit
 }
 
 // NewPool returns the pool for a node that may use the given bytes of memory.
 func NewPool(memory uint64) *Pool {
-	bytes := memlimit.For(memory).Requests
-	return &Pool{soft: bytes / 4, hard: bytes, permit: make(chan struct{}, 1)}
+	b := memlimit.For(memory)
+	return &Pool{soft: b.SharedRequests / 4, hard: b.Requests, shared: b.SharedRequests, answer: b.Requests / 5, permit: make(chan struct{}, 1)}
 }
 
 // PoolOf returns the pool of the given host, which is usually the node that serves the request. It returns nil if the
@@ -77,8 +79,8 @@ func (b *Budget) Admit(ctx context.Context) error {
 	if r.admitted() {
 		return nil
 	}
-	if b.Crowded() {
-		return ErrBusy
+	if err := b.CheckMemory(); err != nil {
+		return err
 	}
 	select {
 	case r.pool.permit <- struct{}{}:
@@ -100,8 +102,24 @@ func (b *Budget) Admit(ctx context.Context) error {
 // Crowded reports whether the pool is above its hard limit. Use it instead of [Budget.Admit] if a request runs for a
 // long time or waits for its client. Above the soft limit, Admit lets only one large request run at a time, so such a
 // slow request would block all other large requests.
-func (b *Budget) Crowded() bool {
-	return b != nil && b.memory.pool != nil && b.memory.pool.held.Load() > b.memory.pool.hard
+func (b *Budget) Crowded() bool { return b.CheckMemory() != nil }
+
+// CheckMemory returns [ErrBusy] or [ErrMemory] if [Budget.Crowded] is true.
+func (b *Budget) CheckMemory() error {
+	if b == nil || b.memory.pool == nil {
+		return nil
+	}
+	r := &b.memory
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	switch all := r.pool.held.Load(); {
+	case r.held > r.pool.hard:
+		return ErrMemory
+	case all > r.pool.hard, all > r.pool.shared && all-r.held > r.pool.shared/2:
+		return ErrBusy
+	default:
+		return nil
+	}
 }
 
 // admitted reports whether the request may take more memory without waiting.

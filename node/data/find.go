@@ -27,9 +27,8 @@ const (
 	// return "brief" objects, which have only the columns needed for sorting. The objects that end up on the merged
 	// page are then read in full.
 	maxFullObjects = 200
-	// maxPageBytes limits the total size of a page's columns. With [Search.Partial], a page ends early after
-	// partialBytes.
-	maxPageBytes, partialBytes = budget.MaxAnswer, 8 << 20
+	// With [Search.Partial], a page ends early after partialBytes.
+	partialBytes = 8 << 20
 	// maxFindAttempts limits how often a search restarts because an object of the page disappeared before it was read
 	// in full.
 	maxFindAttempts = 20
@@ -180,7 +179,7 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 			return nil, searchError(err)
 		}
 		if complete { // otherwise search again, because callers treat a short page as the last one
-			page, found.More = f.truncatePage(page)
+			page, found.More = f.truncatePage(ctx, page)
 			for i := range page {
 				found.Objects = append(found.Objects, *objectOf(f.Class, &page[i]))
 			}
@@ -206,7 +205,7 @@ func (s *Shards) fetchInFull(ctx context.Context, f *Search, q ask.Objects, page
 		}
 	}
 	q.Brief = false
-	for batch := len(missing); len(missing) > 0 && !f.pageFull(size); {
+	for batch := len(missing); len(missing) > 0 && !f.pageFull(ctx, size); {
 		ids := slices.Sorted(maps.Keys(missing))
 		ids = ids[:min(batch, len(ids))]
 		q.Limit = len(ids)
@@ -225,8 +224,8 @@ func (s *Shards) fetchInFull(ctx context.Context, f *Search, q ask.Objects, page
 		if found < len(ids) {
 			return false, nil
 		}
-		if size > maxPageBytes && !f.Partial {
-			return false, fmt.Errorf("%w: %w", ErrInvalid, budget.ErrAnswer)
+		if err := budget.Of(ctx).CheckAnswer(int64(size)); err != nil && !f.Partial {
+			return false, fmt.Errorf("%w: %w", ErrInvalid, err)
 		}
 		batch = max(fetched, minFetchBatch)
 	}

@@ -91,11 +91,11 @@ func callerOf(q *request) (data.Asker, error) {
 // mayContinue returns an error if the next subrequest must not start. The check is made between subrequests, so it
 // never interrupts one in the middle of a write.
 func (r *batchRun) mayContinue() error {
-	switch {
+	switch noMemory := budget.Of(r.request.ctx()).CheckMemory(); {
 	case r.size > maxBatchResponse:
 		return errBatchResponse
-	case r.size > 2*len(r.request.body)+maxBody && budget.Of(r.request.ctx()).Crowded(): // even when memory is low, allow about twice the batch's size, so that a batch of saves, whose responses are short, can finish
-		return budget.ErrBusy
+	case r.size > 2*len(r.request.body)+maxBody && noMemory != nil: // even when memory is low, allow about twice the batch's size, so that a batch of saves, whose responses are short, can finish
+		return noMemory
 	default:
 		return mayContinue(r.request)
 	}

@@ -77,8 +77,9 @@ func readAll(r *http.Request) ([]byte, error) {
 			memory = conn.reserve()
 		}
 		const copies = 2 // the chunk, and its copy in the joined body
-		if memory.Hold(copies * int64(len(part))); memory.Crowded() {
-			return nil, budget.ErrBusy
+		memory.Hold(copies * int64(len(part)))
+		if err := memory.CheckMemory(); err != nil {
+			return nil, err
 		}
 		conn.extendDeadlines()
 	}

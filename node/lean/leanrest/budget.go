@@ -116,7 +116,7 @@ func chargeInput(q *request) {
 
 // overBudget converts a budget error to a failure. It returns nil for any other error.
 func overBudget(err error) *failure {
-	for _, limit := range []error{budget.ErrWork, budget.ErrAnswer} {
+	for _, limit := range []error{budget.ErrWork, budget.ErrAnswer, budget.ErrMemory} {
 		if errors.Is(err, limit) {
 			return badRequest(codeOther, "%v", limit)
 		}

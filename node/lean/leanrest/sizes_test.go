@@ -231,6 +231,19 @@ func TestLargeBodyNeedsMemory(t *testing.T) {
 	w.master(get, "/1.1/classes/Tea?count=1&limit=0", "").is(`{"count":21,"results":[]}`)
 }
 
+// TestRequestThatCanNeverFit: a client is not told to retry a request that exceeds the node's memory by itself.
+func TestRequestThatCanNeverFit(t *testing.T) {
+	w := withShards(t)
+	w.rest = Handler(pooled{w, budget.NewPool(16 << 20)}, people.Options{}, nil)
+	for path, body := range map[string]string{
+		"/1.1/batch":       `{"requests":[` + repeated(20, `{"method":"POST","path":"/1.1/classes/Tea","body":{"text":"`+strings.Repeat("x", 100_000)+`"}}`) + `]}`,
+		"/1.1/classes/Tea": `{"list":[` + repeated(100_000, "{}") + `]}`,
+	} {
+		w.client(post, path, body).no(http.StatusBadRequest, codeOther)
+	}
+	w.client(post, "/1.1/classes/Tea", `{"text":"`+strings.Repeat("x", 300_000)+`"}`).ok(nil)
+}
+
 // slowBody is a body that takes some time for each KiB, and fails when its connection's deadline has passed.
 type slowBody struct {
 	io.Reader

@@ -17,6 +17,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
@@ -31,16 +32,12 @@ import (
 const RequestTimeout = 10 * time.Second
 
 const (
-	// maxPages is how many pages of results a node builds or buffers at once, for all its clients. A page is up to half
-	// a MiB, so this limit bounds the memory that slow readers can make the node hold.
-	maxPages = 512
-
 	// A scan is a query that goes to every shard, and can take a second. maxScans limits the concurrent scans, and
 	// maxScansWaiting limits how many scans of one app can wait for their turn.
 	maxScans, maxScansWaiting = 2, 64
-	// The corresponding limits for object searches. They are higher than those for scans, because nearly all object
-	// searches use an index, and apps depend on such searches.
-	maxSearches, maxSearchesWaiting = 16, 1000
+	// [memlimit.Budgets.Searches] and maxSearchesWaiting are the limits for object searches. They are higher than those
+	// for scans, because nearly all object searches use an index, and apps depend on such searches.
+	maxSearchesWaiting = 1000
 	// The corresponding limits for searches of messages and names.
 	maxTextSearches, maxTextSearchesWaiting = 16, 256
 )
@@ -76,9 +73,10 @@ var _ frontend.ShardShares = (*Client)(nil)
 
 // New returns a client.
 func New(opts Options) *Client {
+	budgets := memlimit.For(opts.Memory)
 	return &Client{
-		opts: opts, pages: make(chan struct{}, maxPages), memory: budget.NewPool(opts.Memory),
-		scans: admission.NewSemaphore(maxScans, maxScansWaiting), searches: admission.NewSemaphore(maxSearches, maxSearchesWaiting),
+		opts: opts, pages: make(chan struct{}, budgets.Pages), memory: budget.NewPool(opts.Memory),
+		scans: admission.NewSemaphore(maxScans, maxScansWaiting), searches: admission.NewSemaphore(budgets.Searches, maxSearchesWaiting),
 		textSearches: admission.NewSemaphore(maxTextSearches, maxTextSearchesWaiting),
 	}
 }

@@ -2,6 +2,7 @@ package shardclient
 
 import (
 	"context"
+	"errors"
 	"reflect"
 	"time"
 
@@ -144,6 +145,9 @@ func awaitBudget[T any](ctx context.Context, answer T, err error) (T, error) {
 	}
 	if err := budget.Of(ctx).Admit(ctx); err != nil {
 		var none T
+		if errors.Is(err, budget.ErrMemory) {
+			return none, &wire.Error{Code: wire.CodeLimit, Text: err.Error(), Err: err}
+		}
 		return none, &wire.Error{Code: wire.CodeUnavailable, Text: budget.ErrBusy.Error(), Err: err}
 	}
 	return answer, nil
