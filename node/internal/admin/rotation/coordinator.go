@@ -18,7 +18,6 @@ import (
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/route"
-	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -119,6 +118,11 @@ func (c *Coordinator) record(ctx context.Context, request *carotation.Request) e
 	if err != nil || !r.Active() {
 		return err
 	}
+	return c.storeWithout(ctx, table, &r, request)
+}
+
+// storeWithout stores an unfinished rotation, with the members that are left out after the request.
+func (c *Coordinator) storeWithout(ctx context.Context, table *cluster.Table, r *carotation.Rotation, request *carotation.Request) error {
 	if request.ID == "" && r.Phase != carotation.Retire {
 		_, r.Without = c.probe(ctx, table, r.Without)
 	}
@@ -126,7 +130,7 @@ func (c *Coordinator) record(ctx context.Context, request *carotation.Request) e
 	if len(r.Encode()) > maxStateBytes {
 		return refuse(`too many nodes are left out: remove those that are lost with "quorate node remove"`)
 	}
-	return c.store(ctx, table, &r)
+	return c.store(ctx, table, r)
 }
 
 // checkAbsent refuses to leave out a member that is running, because that would cut it off.
@@ -256,10 +260,10 @@ func advance(r *carotation.Rotation, reports []carotation.Report) {
 // gather brings all members as far as it can, and returns their reports.
 func (c *Coordinator) gather(ctx context.Context, table *cluster.Table, r *carotation.Rotation, supplies map[wire.NodeID]carotation.Supply) []carotation.Report {
 	members := slices.DeleteFunc(peer.MembersAndEdges(table), func(n cluster.Node) bool { return slices.Contains(r.Without, n.ID) })
-	ca, reports := c.Files.NewCA(r.ID), make([]carotation.Report, len(members))
+	reports := make([]carotation.Report, len(members))
 	var calls sync.WaitGroup
 	for i := range members {
-		calls.Go(func() { reports[i] = c.bring(ctx, table, r, ca, members[i].ID, supplies[members[i].ID]) })
+		calls.Go(func() { reports[i] = c.bring(ctx, table, r, members[i].ID, supplies[members[i].ID]) })
 	}
 	returned := c.returned(ctx, table, r)
 	calls.Wait()
@@ -281,7 +285,7 @@ func (c *Coordinator) returned(ctx context.Context, table *cluster.Table, r *car
 }
 
 // bring calls one member, and again with what the member needs if this node has the new CA's key.
-func (c *Coordinator) bring(ctx context.Context, table *cluster.Table, r *carotation.Rotation, ca *transport.CA, id wire.NodeID, supply carotation.Supply) carotation.Report {
+func (c *Coordinator) bring(ctx context.Context, table *cluster.Table, r *carotation.Rotation, id wire.NodeID, supply carotation.Supply) carotation.Report {
 	call := func(supply carotation.Supply) carotation.Report {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)
 		defer cancel()
@@ -296,7 +300,11 @@ func (c *Coordinator) bring(ctx context.Context, table *cluster.Table, r *carota
 		return report
 	}
 	report := call(supply)
-	if ca == nil || !report.Needs.Any() {
+	if !report.Needs.Any() {
+		return report
+	}
+	ca := c.Files.NewCA(r.ID)
+	if ca == nil {
 		return report
 	}
 	supply, err := report.Needs.Supply(ca, id, 0)
