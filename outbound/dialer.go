@@ -11,7 +11,7 @@ import (
 )
 
 // ErrPrivate is returned for a destination that is not public. It prevents server-side request forgery.
-var ErrPrivate = errors.New("its address is in a private network, and the nodes' configuration does not name it (webhooks)")
+var ErrPrivate = errors.New("its address is in a private network, and the nodes' configuration does not name it (webhooks): add its host to that key on every node, and restart them")
 
 // Dialer connects to public addresses, and to hosts that an operator has named.
 type Dialer struct {

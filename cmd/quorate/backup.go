@@ -132,6 +132,7 @@ func (backupCreateCmd) Help() string {
 
 // Run creates a backup.
 func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
+	warnIfShort(e, c.PassphraseFile)
 	if len(c.FromDir) > 0 {
 		from, err := offline.OpenBackupSource(c.FromDir, clock.System, e.say)
 		if err != nil {

@@ -40,12 +40,20 @@ func (c *backupPassphraseCmd) checkRelease(ctx context.Context, archive *backup.
 	return nil
 }
 
+// warnIfShort warns of a passphrase that is easy to guess. A file that this machine cannot read may be on the nodes.
+func warnIfShort(e *env, file string) {
+	if text, err := passphrase.Read(file); err == nil && len(text) < passphrase.Recommended {
+		e.say(`warning: the passphrase in %s is short enough to be guessed. "openssl rand -base64 24" prints a strong one.`, file)
+	}
+}
+
 // Run changes the passphrase.
 func (c *backupPassphraseCmd) Run(ctx context.Context, e *env) error {
 	next, err := passphrase.Read(c.NewPassphraseFile)
 	if err != nil {
 		return err
 	}
+	warnIfShort(e, c.NewPassphraseFile)
 	// The same one is no mistake in the last step of a change-over, when a schedule's file has the new passphrase.
 	if old, err := passphrase.Read(c.PassphraseFile); err == nil && old == next {
 		if c.KeepOld {

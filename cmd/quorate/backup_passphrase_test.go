@@ -50,3 +50,16 @@ func TestPassphraseCommandCanBeRepeated(t *testing.T) {
 		}
 	}
 }
+
+func TestShortPassphraseIsWarnedOf(t *testing.T) {
+	for text, want := range map[string]bool{"tea\n": true, "correct horse battery staple\n": false} {
+		var said strings.Builder
+		file := filepath.Join(t.TempDir(), "passphrase")
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if warnIfShort(&env{stderr: &said}, file); strings.Contains(said.String(), "guessed") != want {
+			t.Errorf("%q: %q", text, &said)
+		}
+	}
+}

@@ -71,6 +71,7 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
+	warnIfShort(e, c.PassphraseFile)
 	var all node.Backups
 	switch err := c.adminRequest(ctx, e, q, &all); {
 	case err != nil:

@@ -73,7 +73,7 @@ func hint(err error) string {
 	refused, _ := errors.AsType[*refusedError](err)
 	switch {
 	case errors.As(err, new(x509.UnknownAuthorityError)):
-		return "The servers' certificate is signed by a CA that this machine does not trust. Pass the CA certificate with --ca FILE or QUORATE_CA."
+		return `The servers' certificate is signed by a CA that this machine does not trust. Pass the CA certificate with --ca FILE or QUORATE_CA. If the cluster's CA was rotated, run "quorate profile save --ca FILE" with the new one.`
 	case errors.As(err, new(*missingConversationError)):
 		return `"quorate conversation list" lists the conversations, and "quorate conversation create --as USER --members USER,…" creates one.`
 	case wire.CodeOf(err) == wire.CodeNotMember:

@@ -34,6 +34,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	restoreBackupOwners(e, s.To)
 	if now.Schedule == nil {
+		warnIfShort(e, s.PassphraseFile)
 		if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}

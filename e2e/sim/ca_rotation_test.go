@@ -177,7 +177,7 @@ func (s *stage) rotateWhileAway(m *machine) {
 	for s.operate(s.ctx, http.MethodGet, "/v1/cluster/status", nil, &cluster) != http.StatusOK {
 		time.Sleep(time.Second)
 	}
-	if !strings.Contains(fmt.Sprint(cluster.Warnings), "unfinished (phase trust)") {
+	if !strings.Contains(fmt.Sprint(cluster.Warnings), "unfinished (at step 1 of 3)") {
 		s.problem("A37: the rotation does not wait for %s: %v", m.id, cluster.Warnings)
 	}
 	m.start()

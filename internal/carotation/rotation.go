@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -89,7 +90,7 @@ func (r *Rotation) Warning() string {
 	if !r.Active() {
 		return ""
 	}
-	return fmt.Sprintf("the rotation of the CA is unfinished (phase %s), so the old CA is still trusted", r.Phase)
+	return fmt.Sprintf("the rotation of the CA is unfinished (at step %d of 3), so the old CA is still trusted", slices.Index([]Phase{Trust, Issue, Retire}, r.Phase)+1)
 }
 
 // ResumeAdvice follows [Rotation.Warning].

@@ -9,6 +9,10 @@ import (
 	"github.com/quorate/quorate/textfile"
 )
 
+// Recommended is the least length that is not warned of, in bytes. Whoever has a copy of the backups can try
+// passphrases without limit.
+const Recommended = 16
+
 // Read returns the text of a file without the white space around it. An empty passphrase is an error.
 func Read(path string) (string, error) {
 	text, err := os.ReadFile(path)
