@@ -164,18 +164,32 @@ func TestBench(t *testing.T) {
 		if len(s.Steps) < 2 || s.Steps[0].Offered != 100 {
 			t.Fatalf("%+v; want several steps, from 100", s)
 		}
-		best := 0.0
+		passed, failed := map[float64]int{}, map[float64]int{}
 		for i, step := range s.Steps {
-			sustained := step.Failed == ""
-			if sustained {
-				best = max(best, step.Offered)
+			rate := step.Offered
+			if step.Failed == "" {
+				passed[rate]++
+			} else {
+				failed[rate]++
 			}
-			if strings.Contains(step.Failed, "errors") || i+1 < len(s.Steps) && (s.Steps[i+1].Offered > step.Offered) != sustained {
-				t.Errorf("step %d of %+v; want no errors, and a higher rate exactly after a sustained one", i, s.Steps)
+			if strings.Contains(step.Failed, "errors") {
+				t.Errorf("step %d of %+v; want no errors", i, s.Steps)
+			}
+			if i+1 == len(s.Steps) {
+				break
+			}
+			if next := s.Steps[i+1].Offered; next > rate && passed[rate] <= failed[rate] || (next < rate) != (failed[rate] == 2) {
+				t.Errorf("step %d of %+v; want a higher rate only after a sustained one, and a lower one exactly after two failures", i, s.Steps)
 			}
 		}
-		if math.Abs(s.Saturation-best) > 1 || best == 0 { // a step has whole messages
-			t.Errorf("%+v; want the highest sustained rate", s)
+		best := 0.0
+		for rate, n := range passed {
+			if n > failed[rate] {
+				best = max(best, rate)
+			}
+		}
+		if math.Abs(s.Saturation-best) > 1 || passed[best] != 2 { // a step has whole messages
+			t.Errorf("%+v; want the highest rate that was sustained twice", s)
 		}
 	})
 	t.Run("fanout", func(t *testing.T) {
