@@ -21,6 +21,11 @@ const (
 	// shrinks. That value is also the fixed limit for sign-ins. With fewer concurrent requests, batches would be
 	// smaller and throughput would drop.
 	permitsPerProcessor = 16
+	// An overload is small while the refused messages can be worked off within smallBacklog, and nobody floods. The
+	// limit then stays at smallPermitsPerProcessor or above. Its larger batches raise a saturated chat's throughput by
+	// about a fifth, which is often enough to end the overload.
+	smallBacklog             = 5 * time.Second
+	smallPermitsPerProcessor = 64
 	// The node is flooded if two conditions hold. Messages have been queued for floodWindows windows. And a request has
 	// had to overtake those of another app, or those of a user whose usage is at least floodUsage, which takes several
 	// messages a second. To protect the latency of such requests, a flooded node uses the stricter values below.
@@ -219,6 +224,8 @@ func (c *Controller) adjust(now time.Time) {
 	target, minLimit := targetDelay, permitsPerProcessor*c.processors
 	if c.detectFloodLocked(now) {
 		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
+	} else if c.isSmallLocked(now) {
+		minLimit = smallPermitsPerProcessor * c.processors
 	}
 	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // ignore stale measurements from before an idle period
 	switch limited := q.limit != unlimited; {
@@ -252,6 +259,17 @@ func (c *Controller) detectFloodLocked(now time.Time) bool {
 		c.backlogWindows = max(c.backlogWindows-1, 0)
 	}
 	return c.backlogWindows >= floodWindows && now.Sub(c.queue.overtookFlood) < limitLinger
+}
+
+// isSmallLocked reports whether the overload is small; see smallBacklog. It is not if a request has recently had to
+// overtake a flood or another app, because a higher limit would delay the next such request.
+func (c *Controller) isSmallLocked(now time.Time) bool {
+	for _, waiters := range c.queue.byKey {
+		if waiters.floods() {
+			return false
+		}
+	}
+	return now.Sub(c.queue.overtookFlood) > episodeGap && c.shed.messageBacklog(now) < smallBacklog
 }
 
 // keepUsageLocked starts tracking each user's usage, or extends the tracking period.

@@ -135,8 +135,40 @@ func TestSmallOverloadCostsLittle(t *testing.T) {
 			if done, refused := n.done.Load(), n.refusals.Load(); refused == 0 || refused > done*5/4 {
 				t.Errorf("%s: %d refusals for %d requests", name, refused, done)
 			}
-			if want := permitsPerProcessor * n.processors; lowestLimit != want {
+			want := smallPermitsPerProcessor * n.processors
+			if length/6+stolen > smallBacklog {
+				want = permitsPerProcessor * n.processors
+			}
+			if lowestLimit != want {
 				t.Errorf("%s: the limit fell to %d, want %d, because nobody floods", name, lowestLimit, want)
+			}
+		})
+	}
+}
+
+func TestSmallOverloadAdmitsLessForOthers(t *testing.T) {
+	for name, c := range map[string]struct {
+		users int
+		other *Request
+		want  int
+	}{
+		"a crowd":                    {users: 2000, want: 128},
+		"one sender":                 {users: 1, want: 32},
+		"a crowd, after another app": {users: 2000, other: &Request{App: "quiet"}, want: 32},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			n := newModelNode(t)
+			defer n.clients.Wait()
+			n.offer(Request{App: "busy"}, c.users, capacity*11/10, 13*time.Second)
+			time.Sleep(6 * time.Second)
+			if c.other != nil {
+				n.try(*c.other)
+			}
+			time.Sleep(6 * time.Second)
+			n.queue.mu.Lock()
+			defer n.queue.mu.Unlock()
+			if n.queue.limit != c.want {
+				t.Errorf("%s: the limit is %d, want %d", name, n.queue.limit, c.want)
 			}
 		})
 	}

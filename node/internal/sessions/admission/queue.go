@@ -184,11 +184,13 @@ func (q *queue) mayExceedLocked(r Request) bool {
 // overtakesFloodLocked reports whether a request passes the waiters of other apps only, or a flooding user's message.
 func (q *queue) overtakesFloodLocked(r Request) bool {
 	own := q.byKey[string(r.App)]
-	if own == nil {
-		return true
-	}
-	floods := func(lane []*waiter) bool { return len(lane) > 0 && lane[0].rank >= floodUsage }
-	return floods(own.waiters[Messages]) || floods(own.waiters[classes+Messages])
+	return own == nil || own.floods()
+}
+
+// floods reports whether the next message of the users, or that of the back end, is from a sender who floods.
+func (k *keyQueue) floods() bool {
+	heavy := func(lane []*waiter) bool { return len(lane) > 0 && lane[0].rank >= floodUsage }
+	return heavy(k.waiters[Messages]) || heavy(k.waiters[classes+Messages])
 }
 
 // capacityLocked returns how many permits a second the current limit allows for a class. It is +Inf without a limit.

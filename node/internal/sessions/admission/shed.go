@@ -32,8 +32,9 @@ type Shed struct {
 type shedLog struct {
 	atShards atomic.Uint64 // messages that were refused or delayed because their shard was backlogged
 
-	mu    sync.Mutex
-	byApp map[wire.AppID]*appRefusals
+	mu       sync.Mutex
+	byApp    map[wire.AppID]*appRefusals
+	lastTurn time.Time // the latest turn that a refused message of any app has got
 }
 
 type appRefusals struct {
@@ -83,7 +84,17 @@ func (l *shedLog) record(r Request, serviceTime time.Duration) (delay time.Durat
 	app.total, app.episode, app.last = app.total+1, app.episode+1, now
 	delay = min(max(app.backlog[r.Class].Sub(now), 0)+serviceTime, rule.maxSpread)
 	app.backlog[r.Class] = now.Add(delay)
+	if turn := app.backlog[Messages]; turn.After(l.lastTurn) {
+		l.lastTurn = turn
+	}
 	return max(delay, rule.minSpread), app.episode == 1
+}
+
+// messageBacklog returns the time until all refused messages have had their turn. It is negative if they have.
+func (l *shedLog) messageBacklog(now time.Time) time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.lastTurn.Sub(now)
 }
 
 // Shedding returns the apps whose requests were shed in the last minute. The app with the most shed requests comes
