@@ -114,7 +114,7 @@ class OfflineViewsTest {
         assertEquals(ownerKeys, store.keys().sorted())
     }
 
-    @Test fun `a thread shows from its own record or else from its chat's`() = withNode {
+    @Test fun `a thread shows from its own record or else from that of its chat`() = withNode {
         val first = offline()
         first.save {
             putOpened(TimelineKey("c"), timeline(message(1), message(3) { thread = "m1" }))
@@ -184,7 +184,7 @@ class OfflineViewsTest {
         outbox.flush()
     }
 
-    @Test fun `a draft has the time of its writing although the device's clock is wrong`() = withNode {
+    @Test fun `a draft has the time of its writing although the clock of the device is wrong`() = withNode {
         val day = 86_400_000L
         val wall = DeviceClock.wall
         try {

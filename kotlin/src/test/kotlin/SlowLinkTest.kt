@@ -87,7 +87,7 @@ class SlowLinkTest {
         assertEquals(2, hellos.size)
     }
 
-    @Test fun `steps follow the link within the node's bounds`() {
+    @Test fun `steps follow the link within the bounds of the node`() {
         val steps = Steps(silenceMillis = 10_000)
         assertEquals(128 * KIB, steps.next(begun))
         assertEquals(32_768, steps.allowedMillis(128 * KIB))
