@@ -320,16 +320,22 @@ func (l *lockedTail) answered(a answer) {
 	case a.refusal != kernel.None:
 		t.endLocked(sub, sub.sent)
 	case !mutant.On(mutant.NoCatchUp): // a planted bug, see package mutant
-		t.markBehindLocked(sub)
-		if f.log.Pulse != 0 && a.last < sub.seen { // a change feed has restarted because its user was erased; the push that announced this might have been lost
-			sub.set.sink.Deliver(&Batch{Log: f.log, After: sub.sent, Upto: sub.sent, Last: f.last, Behind: true})
-		}
-		sub.syncReadCursor(max(a.read, w.read))
-		sub.deliverMissedWills(w.willReceived)
+		t.resumeLocked(sub, w, a)
 	}
 	if a.present && sub.status == active {
 		t.addViewerLocked(sub)
 	}
+}
+
+// resumeLocked catches a subscription up after the hub has accepted it again.
+func (t *shardTail) resumeLocked(sub *Subscription, w *pendingRegistration, a answer) {
+	f := sub.follow
+	t.markBehindLocked(sub)
+	if f.log.Pulse != 0 && a.last < sub.seen { // a change feed has restarted because its user was erased; the push that announced this might have been lost
+		sub.set.sink.Deliver(&Batch{Log: f.log, After: sub.sent, Upto: sub.sent, Last: f.last, Behind: true})
+	}
+	sub.syncReadCursor(max(a.read, w.read))
+	sub.deliverMissedWills(w.willReceived)
 }
 
 // deferAnswerLocked reports whether the answer should be ignored for now, and if so schedules a [recheck].

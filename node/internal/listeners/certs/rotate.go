@@ -105,7 +105,7 @@ func (r *Rotator) adopt(root *x509.Certificate, phase carotation.Phase, supply c
 	if ca == nil && m.CA() != nil {
 		pair, err := transport.ParseKeyPair(supply.Authority)
 		if err != nil || !pair.Leaf.Equal(root) { // none was sent, or that of a superseded rotation
-			return carotation.Needs{Key: true}, nil //nolint:nilerr // the node asks again
+			return carotation.Needs{Key: true}, nil // the node asks again
 		}
 		if err := storePair(m.opts.Files.Authority+carotation.PendingSuffix, pair); err != nil {
 			return carotation.Needs{}, err
