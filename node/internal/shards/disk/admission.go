@@ -4,9 +4,12 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
 )
 
 // inFlightBytes is how many bytes of Raft entries a follower still accepts when its disk is [Exhausted]. The allowance
@@ -100,7 +103,14 @@ func (s ShardAdmission) Full() bool { return s.level() != Normal }
 
 // AdmitCommand reports whether the leader may propose a command although [ShardAdmission.Full] returns true.
 func (s ShardAdmission) AdmitCommand(command []byte) bool {
-	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && state.MayUseReserve(command)
+	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && (state.MayUseReserve(command) || recordsErasure(command))
+}
+
+// recordsErasure reports whether a command writes to the journal of erasures, without which no erasure can finish.
+func recordsErasure(command []byte) bool {
+	in := bin.NewReader(command)
+	kernel.OpenCommand(in)
+	return kernel.ReadHeader(in, &kernel.Names{}).App == erased.Owner
 }
 
 // AdmitEntries reports whether the replica, as follower, is allowed to append commands. A follower on a full disk falls
