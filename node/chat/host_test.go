@@ -39,6 +39,7 @@ type testHost struct {
 	replica      localReplica
 	watches      Watches
 	losesUpdates atomic.Bool
+	updateDelay  atomic.Int64                       // of an update on its way to the user's leader, in milliseconds
 	beforeGrant  atomic.Pointer[func([]tail.Grant)] // runs after the hub has read them
 	latency      atomic.Int64                       // of a client's command and of a query's response, in milliseconds
 
@@ -124,6 +125,7 @@ func (*testHost) Publishers() []wire.NodeID                          { return []
 func (h *testHost) AllLocal() []*fanout.Shard                        { return []*fanout.Shard{h.fanOut} }
 
 func (h *testHost) Local(wire.ShardID) *fanout.Shard {
+	time.Sleep(time.Duration(h.updateDelay.Load()) * time.Millisecond) // virtual time
 	if h.losesUpdates.Load() {
 		return nil
 	}

@@ -142,14 +142,19 @@ type updateCounter struct {
 
 func (c *updateCounter) DeliverChatUpdate(*tail.ChatUpdate) { c.updates.Add(1) }
 
+func (c *updateCounter) watch(h *testHost) {
+	r := h.device().client.feed("tom", state.FeedChats)
+	r.User, r.Sink, r.Set, r.Done = "tom", c, new(tail.Set), func(tail.Started, error) {}
+	if _, err := h.edge.Subscribe(r); err != nil {
+		h.t.Fatal(err)
+	}
+}
+
 func TestAnUpdateArrivesOnce(t *testing.T) {
 	withOpenChat(t, replicaCurrent, func(h *testHost, d *device, id wire.ConversationID) {
 		var counter updateCounter
-		r := d.client.feed("tom", state.FeedChats)
-		r.User, r.Sink, r.Set, r.Done = "tom", &counter, new(tail.Set), func(tail.Started, error) {}
-		if _, err := h.edge.Subscribe(r); err != nil {
-			t.Fatal(err)
-		}
+		counter.watch(h)
+		cool()
 		for _, when := range []string{"open", "just closed", "closed"} {
 			h.send(id)
 			synctest.Wait()
@@ -201,6 +206,35 @@ func TestTimelineDoesNotWaitForTheDisk(t *testing.T) {
 		}
 		cool()
 		d.checkList("the stall")
+	})
+}
+
+func TestTimelineDoesNotWaitForAnotherShard(t *testing.T) {
+	withOpenChat(t, replicaCurrent, func(h *testHost, d *device, id wire.ConversationID) {
+		h.updateDelay.Store(900)
+		h.send(id)
+		time.Sleep(50 * time.Millisecond) // virtual time
+		d.expectWrites("a message", "[log list]")
+		h.send(id)
+		time.Sleep(50 * time.Millisecond) // virtual time
+		d.expectWrites("a message whose update has not been computed", "[log]")
+		cool()
+		d.checkList("the stall")
+	})
+}
+
+func TestNewWatchGetsTheUpdateThatItJustMissed(t *testing.T) {
+	withOpenChat(t, replicaCurrent, func(h *testHost, _ *device, id wire.ConversationID) {
+		h.updateDelay.Store(200)
+		h.send(id)
+		time.Sleep(100 * time.Millisecond) // virtual time
+		var late updateCounter
+		late.watch(h)
+		time.Sleep(100 * time.Millisecond) // virtual time
+		synctest.Wait()
+		if got := late.updates.Load(); got != 1 {
+			t.Errorf("the new watch got %d updates, want 1", got)
+		}
 	})
 }
 

@@ -39,6 +39,8 @@ type EncodedChatUpdate struct {
 }
 
 // HasSubscribers reports whether any edge subscribes to a log.
+//
+// Deprecated: Use [Hub.Followed], which also says whether the result is certain.
 func (h *Hub) HasSubscribers(log state.LogKey) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()

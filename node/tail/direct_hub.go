@@ -2,6 +2,7 @@ package tail
 
 import (
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -9,6 +10,14 @@ import (
 )
 
 // This file is the hub's side of direct updates. direct_edge.go explains them.
+
+const (
+	// maxFlushDelay is how long entries wait for [Hub.Flush], whose caller can be stalled by a disk or by another shard.
+	maxFlushDelay = 50 * time.Millisecond
+	// newWatchPeriod is for how long a new subscriber of a chat list may have missed a direct update whose copy is still on
+	// its way to the user's leader. A later copy counts as lost: the watch learns of the change once the row is stored.
+	newWatchPeriod = time.Second
+)
 
 // setDirect records whether an edge takes a user's updates of a conversation directly. It ignores users beyond the size
 // of a small conversation, because larger ones have no updates.
@@ -41,6 +50,13 @@ func (h *Hub) queueLocked(f *feed, record []byte) {
 }
 
 func (h *Hub) awaitFlushLocked(f *feed) {
+	switch {
+	case len(h.mu.unflushed) > 0:
+	case h.mu.flushTimer == nil:
+		h.mu.flushTimer = time.AfterFunc(maxFlushDelay, h.Flush)
+	default:
+		h.mu.flushTimer.Reset(maxFlushDelay)
+	}
 	if !slices.Contains(h.mu.unflushed, f) {
 		h.mu.unflushed = append(h.mu.unflushed, f)
 	}
@@ -66,11 +82,28 @@ func (h *Hub) QueueDirect(ref state.ChatRef, update []byte) wire.NodeID {
 	return ""
 }
 
+// StillServed is for the user's leader. It takes the edge that [Hub.QueueDirect] returned, and returns it if that edge
+// can do without the update for a chat list's log. It returns the empty ID if the list has a new subscriber.
+func (h *Hub) StillServed(log state.LogKey, edge wire.NodeID) wire.NodeID {
+	if edge == "" {
+		return ""
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if i := h.mu.interests[log]; i != nil && time.Since(h.mu.since)-i.registered < newWatchPeriod {
+		return ""
+	}
+	return edge
+}
+
 // Flush sends the direct updates, and the entries and cursors that have waited for them. It must follow each call of
 // [Hub.Applied] that had dirty chats, even if there are no updates. One Flush may follow several such calls.
 func (h *Hub) Flush() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if len(h.mu.unflushed) > 0 {
+		h.mu.flushTimer.Stop()
+	}
 	for _, f := range h.mu.unflushed {
 		f.wakeWriter()
 	}

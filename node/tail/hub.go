@@ -72,6 +72,7 @@ type Hub struct {
 		early           *earlyChatUpdates  // updates kept for edges that reconnect late; nil except just after an election
 		expectsUpdates  bool               // the entry that is being applied has dirty chats, so Flush will follow
 		unflushed       []*feed            // the feeds whose writers Flush must wake
+		flushTimer      *time.Timer        // runs while unflushed is not empty
 		scratch         []byte
 		presenceChanges map[state.LogKey]time.Time // when each user may last have come online or gone offline
 	}
@@ -79,9 +80,10 @@ type Hub struct {
 
 // interest lists the edges that follow one log.
 type interest struct {
-	log      state.LogKey
-	feeds    []*feed
-	audience *audience // the viewers of a chat room; nil for other logs, and until the first viewer arrives
+	log        state.LogKey
+	feeds      []*feed
+	audience   *audience     // the viewers of a chat room; nil for other logs, and until the first viewer arrives
+	registered time.Duration // when the latest subscription was registered, counted from the start of the leadership
 }
 
 // NewHub returns the hub for a replica that is not the leader yet.
@@ -328,6 +330,7 @@ func (h *Hub) addInterest(f *feed, g *registration) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	i := h.interestLocked(g.log)
+	i.registered = time.Since(h.mu.since)
 	if !slices.Contains(i.feeds, f) {
 		i.feeds = append(i.feeds, f)
 		f.logs[i] = nil

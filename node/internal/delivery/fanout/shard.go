@@ -117,8 +117,9 @@ func (s *Shard) deliver(d *delivery) error {
 	for i := range d.records {
 		r := &d.records[i]
 		log := state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}
-		if needed, _ := s.hub.FollowedElsewhere(log, r.served); needed || keeps {
-			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update, Served: r.served})
+		served := s.hub.StillServed(log, r.served)
+		if needed, _ := s.hub.FollowedElsewhere(log, served); needed || keeps {
+			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update, Served: served})
 		}
 	}
 	if len(d.refs) == 0 {
