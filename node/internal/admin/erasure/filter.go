@@ -23,6 +23,8 @@ const (
 	filterLevel = 23
 	// slotsPerPage bounds one query of the scan, which seeks about twice in each slot.
 	slotsPerPage = 8192
+	// markSpreadDelay is several times as long as a change of the metadata takes to reach a connected node.
+	markSpreadDelay = time.Second
 	// scanRetryDelay is the pause after a failed scan.
 	scanRetryDelay = 10 * time.Second
 )
@@ -63,9 +65,23 @@ func (f *Filters) mark(ctx context.Context, e *state.Erasure) (marked bool, _ er
 	if err := f.propose(ctx, cluster.MarkErased{App: e.App, Slots: []wire.Slot{wire.SlotOf(e.App, string(e.User))}}); err != nil {
 		return false, fmt.Errorf("record the erasure in the cluster's metadata: %w", err)
 	}
-	// A node that does not respond has lost a connection, or has yet to start. It then distrusts its copy by itself.
-	peer.Gather[bool](ctx, f.Call, peer.SessionHosts(f.Meta.Table()), route.MethodErasureBegins, struct{}{})
-	return true, nil
+	return true, f.announce(ctx, peer.SessionHosts(f.Meta.Table()))
+}
+
+// announce tells nodes that a filter has changed. If some do not respond, it waits, and tries those once more. A node
+// that is only cut off from this one gets the mark from the meta group meanwhile. One that has also lost the meta group,
+// or has yet to start, distrusts its copy by itself.
+func (f *Filters) announce(ctx context.Context, nodes []cluster.Node) error {
+	_, missing := peer.Gather[bool](ctx, f.Call, nodes, route.MethodErasureBegins, struct{}{})
+	if len(missing) == 0 {
+		return nil
+	}
+	if err := clock.Sleep(ctx, markSpreadDelay); err != nil {
+		return err
+	}
+	nodes = slices.DeleteFunc(nodes, func(n cluster.Node) bool { return !slices.Contains(missing, n.ID) })
+	peer.Gather[bool](ctx, f.Call, nodes, route.MethodErasureBegins, struct{}{})
+	return nil
 }
 
 func (f *Filters) propose(ctx context.Context, c cluster.MarkErased) error {
