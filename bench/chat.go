@@ -118,6 +118,9 @@ func (b Chat) Run(ctx context.Context, t Target) (Report, error) {
 	r := &chatRun{Chat: b, target: t, set: newChatSet(b.Set, b.ChatData), bodies: newBodies(b.BodyBytes)}
 	defer r.close()
 	r.traffic.metrics = strings.FieldsFunc(b.Metrics, func(c rune) bool { return c == ',' })
+	if n := len(r.traffic.metrics); n > 0 && n < len(t.Servers) {
+		t.progressf("only %d metrics addresses for %d servers: the count of peer messages lacks the other nodes", n, len(t.Servers))
+	}
 	if _, err := r.traffic.sample(ctx); err != nil { // a wrong address must not cost the time of the setup
 		return nil, err
 	}

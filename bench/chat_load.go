@@ -349,7 +349,7 @@ func (l *chatLoad) run(ctx context.Context, load Load) ChatFigures {
 	var counted trafficCount
 	sampling.Go(func() {
 		var err error
-		if counted, err = l.traffic.between(ctx, l.tally.from, l.tally.until); err != nil {
+		if counted, err = l.traffic.between(ctx, l.tally.from, l.tally.until); err != nil && ctx.Err() == nil {
 			l.target.progressf("peer messages are not counted: %v", err)
 		}
 	})

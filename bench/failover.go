@@ -130,7 +130,9 @@ type ledger struct {
 func (r *failoverRun) setup(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
-	if r.clients, err = r.target.openAll(ctx, newName(), r.Connections, manyPending); err != nil {
+	// Over QUIC, only silence reveals a killed node. With deviceSilence, the run would measure that timeout.
+	defaultSilence := func(o *client.Options) { o.Silence = 0 }
+	if r.clients, err = r.target.openAll(ctx, newName(), r.Connections, manyPending, defaultSilence); err != nil {
 		return err
 	}
 	all, err := r.target.makeGroups(ctx, r.clients, r.Conversations, func(int) client.NewConversation { return client.NewConversation{} })

@@ -161,6 +161,10 @@ func printSteps(w io.Writer, steps []Step, best float64) error {
 	if err := t.Flush(); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(w, "\nsustained: %.0f/s. At that rate:\n\n", best)
+	result := fmt.Sprintf("sustained: %.0f/s. At that rate:", best)
+	if best == 0 {
+		result = "No rate was sustained."
+	}
+	_, err := fmt.Fprintf(w, "\n%s\n\n", result)
 	return err
 }

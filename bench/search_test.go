@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 )
@@ -63,5 +64,12 @@ func TestSearchSurvivesOneOddStep(t *testing.T) {
 				t.Errorf("from %v, with an odd step %d: %+v after %d steps, %v", from, odd, best, len(steps), err)
 			}
 		}
+	}
+}
+
+func TestSearchWithoutASustainedRate(t *testing.T) {
+	var out strings.Builder
+	if err := printSteps(&out, []Step{{Offered: 2, Why: "p99 above 1ms"}}, 0); err != nil || !strings.HasSuffix(out.String(), "No rate was sustained.\n\n") {
+		t.Errorf("printed %q, error %v", &out, err)
 	}
 }

@@ -15,7 +15,7 @@ type benchChatCmd struct {
 	benchFlags
 	Set           string        `help:"A name for the data set, so that a later run with the same sizes reuses it." placeholder:"NAME"`
 	Users         int           `help:"Number of connected users." default:"5000"`
-	Population    int           `help:"Number of all users, connected or not." default:"100000"`
+	Population    int           `help:"Number of all users, connected or not. At least 500 more than --users." default:"100000"`
 	Conversations int           `help:"Number of conversations. Each has at least one connected member." default:"1000000"`
 	Online        float64       `help:"Fraction of the other members of direct chats and small groups who are connected." default:"0.5"`
 	Messages      int           `help:"Messages written to each conversation when it is created." default:"1"`
