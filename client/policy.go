@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Preset is a policy to begin with. It can be changed later.
+// Preset is a policy to begin with. The policy's rules can be changed later.
 type Preset int32
 
 // The presets.

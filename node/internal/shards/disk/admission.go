@@ -24,7 +24,7 @@ type Level int32
 // The levels.
 const (
 	Normal    Level = iota // all commands are allowed
-	Full                   // only the commands that [state.MayUseReserve] accepts
+	Full                   // only the commands that [ShardAdmission.AdmitCommand] accepts
 	Exhausted              // no commands; half of the reserve is used
 )
 
@@ -55,7 +55,7 @@ type Quorum struct {
 // A failed write ends the process, so each writer stops before the disk runs out of space:
 //
 //   - A leader refuses commands unless its own disk and the disks of a quorum have free space. Commands that
-//     [state.MayUseReserve] accepts are allowed to use half of the reserve.
+//     [ShardAdmission.AdmitCommand] accepts are allowed to use half of the reserve.
 //   - A follower on a full disk drops Raft appends that carry commands, as long as the shard can commit without this
 //     follower. Otherwise the follower accepts the appends, until it has used half of the reserve plus inFlightBytes.
 //   - An incoming snapshot does not begin on a full disk, and is abandoned when the disk becomes full.
