@@ -87,6 +87,7 @@ type Controller struct {
 	windowEnd atomic.Int64 // in nanoseconds since epoch
 	// The queue's lock guards the fields below.
 	wasSlow        bool      // the previous window's delay exceeded the target
+	minLimit       int       // the lowest permit limit that the previous window allowed
 	backlogWindows int       // +1 for each window in which messages waited, -1 for each other window
 	limitUntil     time.Time // when the permit limit is lifted, unless it is needed again
 	usageUntil     time.Time // when to stop tracking each user's usage
@@ -224,9 +225,13 @@ func (c *Controller) adjust(now time.Time) {
 	target, minLimit := targetDelay, permitsPerProcessor*c.processors
 	if c.detectFloodLocked(now) {
 		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
+		if c.minLimit > minLimit && q.limit < 2*c.minLimit {
+			q.limit = minLimit // the previous minimum has held it up, and shrinking step by step would take a second
+		}
 	} else if c.isSmallLocked(now) {
 		minLimit = smallPermitsPerProcessor * c.processors
 	}
+	c.minLimit = minLimit
 	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // ignore stale measurements from before an idle period
 	switch limited := q.limit != unlimited; {
 	case slow && (limited || c.wasSlow):

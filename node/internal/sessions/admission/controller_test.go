@@ -174,6 +174,21 @@ func TestSmallOverloadAdmitsLessForOthers(t *testing.T) {
 	}
 }
 
+func TestQuietAppEndsTheHighLimitAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newModelNode(t)
+		defer n.clients.Wait()
+		n.offer(Request{App: "busy"}, 2000, capacity*11/10, 8*time.Second)
+		time.Sleep(6 * time.Second)
+		n.try(Request{App: "quiet"})
+		time.Sleep(2 * window)
+		began := time.Now()
+		if n.try(Request{App: "quiet"}); time.Since(began) > 25*time.Millisecond {
+			t.Errorf("the second request took %v", time.Since(began))
+		}
+	})
+}
+
 func TestFloodSparesLightAppsAndUsers(t *testing.T) {
 	for _, users := range []int{1, 60, 1000} {
 		synctest.Test(t, func(t *testing.T) {
