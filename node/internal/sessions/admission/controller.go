@@ -21,9 +21,9 @@ const (
 	// shrinks. That value is also the fixed limit for sign-ins. With fewer concurrent requests, batches would be
 	// smaller and throughput would drop.
 	permitsPerProcessor = 16
-	// An overload is small while the refused messages can be worked off within smallBacklog, and nobody floods. The
-	// limit then stays at smallPermitsPerProcessor or above. Its larger batches raise a saturated chat's throughput by
-	// about a fifth, which is often enough to end the overload.
+	// An overload is small while the refused messages can be worked off within smallBacklog, and nobody floods. If the
+	// node serves only one app, the limit then stays at smallPermitsPerProcessor or above. Its larger batches raise a
+	// saturated chat's throughput by about a fifth, which is often enough to end the overload.
 	smallBacklog             = 5 * time.Second
 	smallPermitsPerProcessor = 64
 	// The node is flooded if two conditions hold. Messages have been queued for floodWindows windows. And a request has
@@ -223,13 +223,14 @@ func (c *Controller) adjust(now time.Time) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	target, minLimit := targetDelay, permitsPerProcessor*c.processors
-	if c.detectFloodLocked(now) {
+	flooded, shared := c.detectFloodLocked(now), now.Sub(q.appChanged) < episodeGap
+	if flooded {
 		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
-		if c.minLimit > minLimit && q.limit < 2*c.minLimit {
-			q.limit = minLimit // the previous minimum has held it up, and shrinking step by step would take a second
-		}
-	} else if c.isSmallLocked(now) {
+	} else if !shared && c.isSmallLocked(now) {
 		minLimit = smallPermitsPerProcessor * c.processors
+	}
+	if (flooded || shared) && minLimit < c.minLimit && q.limit != unlimited {
+		q.limit = q.limit * minLimit / c.minLimit // others are waiting, and shrinking step by step would take a second
 	}
 	c.minLimit = minLimit
 	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // ignore stale measurements from before an idle period

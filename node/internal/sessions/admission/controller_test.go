@@ -174,6 +174,18 @@ func TestSmallOverloadAdmitsLessForOthers(t *testing.T) {
 	}
 }
 
+func TestNoHighLimitOnASharedNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newModelNode(t)
+		defer n.clients.Wait()
+		n.try(Request{App: "quiet"})
+		time.Sleep(30 * time.Second)
+		n.offer(Request{App: "busy"}, 2000, capacity*11/10, 8*time.Second)
+		time.Sleep(6 * time.Second)
+		n.wantServed(Request{App: "quiet"})
+	})
+}
+
 func TestQuietAppEndsTheHighLimitAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := newModelNode(t)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/wire"
 )
 
 const unlimited = math.MaxInt
@@ -40,8 +41,10 @@ type queue struct {
 	limit         int
 	classLimit    [classes]int
 	held          heldPermits
-	overtookFlood time.Time // when a request last got a permit beyond the limit, ahead of a flood; see floodWindows
-	usage         *usage    // nil while per-user usage is not tracked
+	overtookFlood time.Time  // when a request last got a permit beyond the limit, ahead of a flood; see floodWindows
+	lastApp       wire.AppID // of the latest request
+	appChanged    time.Time  // when a request last followed one of another app
+	usage         *usage     // nil while per-user usage is not tracked
 	waiting       [classes]int
 	byKey         map[string]*keyQueue
 	turns         list.List   // of *keyQueue
@@ -102,6 +105,10 @@ func (q *queue) acquire(ctx context.Context, r Request, now, deadline time.Time)
 func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	if q.lastApp != r.App && q.lastApp != "" {
+		q.appChanged = now
+	}
+	q.lastApp = r.App
 	if q.dispatchLocked(now); q.hasCapacityLocked(r.Class) {
 		return q.grantLocked(r, now), nil
 	}
