@@ -222,17 +222,7 @@ func (c *Controller) adjust(now time.Time) {
 	q := c.queue
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	target, minLimit := targetDelay, permitsPerProcessor*c.processors
-	flooded, shared := c.detectFloodLocked(now), now.Sub(q.appChanged) < episodeGap
-	if flooded {
-		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
-	} else if !shared && c.isSmallLocked(now) {
-		minLimit = smallPermitsPerProcessor * c.processors
-	}
-	if (flooded || shared) && minLimit < c.minLimit && q.limit != unlimited {
-		q.limit = q.limit * minLimit / c.minLimit // others are waiting, and shrinking step by step would take a second
-	}
-	c.minLimit = minLimit
+	target, minLimit := c.chooseBoundsLocked(now)
 	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // ignore stale measurements from before an idle period
 	switch limited := q.limit != unlimited; {
 	case slow && (limited || c.wasSlow):
@@ -255,6 +245,24 @@ func (c *Controller) adjust(now time.Time) {
 	}
 	q.decayLocked(now)
 	q.dispatchLocked(now)
+}
+
+// chooseBoundsLocked returns the next window's target delay and lowest limit. If that minimum falls for the sake of other
+// apps or users, the limit falls with it. Call it once in each window.
+func (c *Controller) chooseBoundsLocked(now time.Time) (target time.Duration, minLimit int) {
+	q := c.queue
+	target, minLimit = targetDelay, permitsPerProcessor*c.processors
+	flooded, shared := c.detectFloodLocked(now), now.Sub(q.appChanged) < episodeGap
+	if flooded {
+		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
+	} else if !shared && c.isSmallLocked(now) {
+		minLimit = smallPermitsPerProcessor * c.processors
+	}
+	if (flooded || shared) && minLimit < c.minLimit && q.limit != unlimited {
+		q.limit = q.limit * minLimit / c.minLimit // shrinking step by step would take a second
+	}
+	c.minLimit = minLimit
+	return target, minLimit
 }
 
 // detectFloodLocked reports whether the node is flooded; see floodWindows. Call it once in each window.
