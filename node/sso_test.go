@@ -38,7 +38,6 @@ func (c *testCluster) ssoSignIn(provider *oidctest.Provider, key *oidctest.Key, 
 // ssoLogIn starts at one node, and finishes at another.
 func (c *testCluster) ssoLogIn(provider *oidctest.Provider, login oidctest.Login) (secret string, response *httptest.ResponseRecorder) {
 	c.t.Helper()
-	time.Sleep(time.Second) // of the bubble's clock: all nodes have the settings
 	a := mustWeb[oidc.Attempt](c, c.nodes[1], "POST /console/sso/start", "{}", "")
 	code := provider.Authorize(a.URL, login)
 	response = c.web(c.nodes[2], http.MethodPost, "/console/sso/finish", fmt.Sprintf(`{"code":%q,"verifier":%q}`, code, a.Verifier), "")
@@ -130,6 +129,22 @@ func TestSSOSessionsEnd(t *testing.T) {
 	})
 }
 
+// A follower learns of a commit only with the leader's next message.
+func TestSSOUsesNewSettingsOnEveryNode(t *testing.T) {
+	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
+		s, login := &stage{testCluster: c}, oidctest.Login{Key: key, Subject: "bob", Claims: providerClaims{"groups": "support"}}
+		for _, n := range c.nodes {
+			mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(ssoSecret), testMaster)
+			a := mustWeb[oidc.Attempt](c, n, "POST /console/sso/start", "{}", "")
+			mustWeb[any](c, c.nodes[0], putSSO, ssoSettings(`"roles":[{"group":"helpdesk","role":"read-only"}]`), testMaster)
+			response := c.web(n, http.MethodPost, "/console/sso/finish", fmt.Sprintf(`{"code":%q,"verifier":%q}`, provider.Authorize(a.URL, login), a.Verifier), "")
+			s.says("403 true", response.Code, strings.Contains(response.Body.String(), "bob is in no group"))
+			mustWeb[any](c, c.nodes[0], "DELETE "+sso.Path, "", testMaster)
+			s.says("404", c.web(n, http.MethodPost, "/console/sso/start", "{}", "").Code)
+		}
+	})
+}
+
 // People may be able to rename themselves at the provider, which must not hide a session from a revocation.
 func TestSSORevokesRenamedPerson(t *testing.T) {
 	providerBubble(t, func(t *testing.T, c *testCluster, provider *oidctest.Provider, key *oidctest.Key) {
@@ -158,9 +173,14 @@ func TestSSOLimitsCodesByAddress(t *testing.T) {
 			web.ServeHTTP(response, r)
 			return response.Code
 		}
-		statuses := map[int]int{}
-		for i := range 610 {
-			statuses[finish(fmt.Sprintf("[2001:db8::%x]:1", i))]++
+		statuses, finished := map[int]int{}, make(chan int)
+		for i := 0; i < 610; i += 10 { // ten at once, so that all end before the limit allows another
+			for j := range 10 {
+				go func() { finished <- finish(fmt.Sprintf("[2001:db8::%x]:1", i+j)) }()
+			}
+			for range 10 {
+				statuses[<-finished]++
+			}
 		}
 		before := provider.Requests.Load()
 		s.says("map[401:600 429:10] 429 0", statuses, finish("[2001:db8::1]:2"), provider.Requests.Load()-before)

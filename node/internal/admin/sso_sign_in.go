@@ -25,7 +25,7 @@ const (
 	// signInsPerHour bounds the codes that a node redeems for one client network. Each is a request to the provider in the
 	// console's name, and a provider's rate limit may be shared by all of an organization's programs.
 	signInsPerHour = 600
-	// signInTimeout bounds the exchanges with the provider for one request.
+	// signInTimeout bounds one request's read of the settings, and its exchanges with the provider.
 	signInTimeout = 20 * time.Second
 	// outageLogInterval is the least time between two log lines about the provider. Anybody can cause such a line.
 	outageLogInterval = time.Minute
@@ -35,6 +35,7 @@ const (
 
 var (
 	errNoSSO        = errors.New("single sign-on is turned off: use an operator key")
+	errNoQuorum     = errors.New("this node cannot reach a quorum of the cluster: try again, or use an operator key")
 	errManySignIns  = errors.New("too many sign-ins are under way: try again, or use an operator key")
 	errSignInRate   = errors.New("too many sign-ins have come from this address: try again later, or use an operator key")
 	errProviderDown = errors.New("the identity provider does not answer, or refuses this cluster: try again, or use an operator key. The node's log has the reason")
@@ -93,13 +94,16 @@ func (h *SSOSignIn) start(rw http.ResponseWriter, r *http.Request) {
 	var request struct {
 		Reauthenticate bool `json:"reauthenticate"`
 	}
-	current, _ := h.meta.Table().SSO()
-	if !httpjson.Read(rw, r, &request) || !h.admit(rw, current) {
+	if !httpjson.Read(rw, r, &request) || !h.admit(rw) {
 		return
 	}
 	defer func() { <-h.permits }()
 	ctx, cancel := context.WithTimeout(r.Context(), signInTimeout)
 	defer cancel()
+	current, _ := h.latestSettings(ctx, rw)
+	if current == nil {
+		return
+	}
 	attempt, err := h.relyingParty(current).Start(ctx, current.Config.Scopes, request.Reauthenticate)
 	if err != nil {
 		h.reportOutage(rw, r, err)
@@ -120,13 +124,16 @@ func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, errors.New(`the body must have "code" and "verifier"`))
 		return
 	}
-	current, version := h.meta.Table().SSO()
-	if !h.withinRate(rw, r) || !h.admit(rw, current) {
+	if !h.withinRate(rw, r) || !h.admit(rw) {
 		return
 	}
 	defer func() { <-h.permits }()
 	ctx, cancel := context.WithTimeout(r.Context(), signInTimeout)
 	defer cancel()
+	current, version := h.latestSettings(ctx, rw)
+	if current == nil {
+		return
+	}
 	q := &audit.Request{Effect: audit.ChangesOwnKey, Action: signInAction, Remote: r.RemoteAddr}
 	claims, err := h.relyingParty(current).Finish(ctx, request.Code, request.Verifier, current.Config.Needs(), h.wall)
 	if errors.As(err, new(*oidc.InvalidError)) {
@@ -172,13 +179,9 @@ func (h *SSOSignIn) withinRate(rw http.ResponseWriter, r *http.Request) bool {
 	return false
 }
 
-// admit takes a permit, which the caller must return. If it cannot, or single sign-on is off, it writes the response.
-func (h *SSOSignIn) admit(rw http.ResponseWriter, current *cluster.SSO) bool {
+// admit takes a permit, which the caller must return. If it cannot, it writes the response.
+func (h *SSOSignIn) admit(rw http.ResponseWriter) bool {
 	rw.Header().Set("Cache-Control", "no-store")
-	if current == nil {
-		httpjson.Error(rw, http.StatusNotFound, errNoSSO)
-		return false
-	}
 	select {
 	case h.permits <- struct{}{}:
 		return true
@@ -186,6 +189,20 @@ func (h *SSOSignIn) admit(rw http.ResponseWriter, current *cluster.SSO) bool {
 		httpjson.Error(rw, http.StatusTooManyRequests, errManySignIns)
 		return false
 	}
+}
+
+// latestSettings returns the committed settings, which another node may have just changed. If it cannot read them, or
+// single sign-on is off, it writes the response and returns nil.
+func (h *SSOSignIn) latestSettings(ctx context.Context, rw http.ResponseWriter) (_ *cluster.SSO, version uint64) {
+	if h.meta.Refresh(ctx) != nil {
+		unavailable(rw, errNoQuorum) // the reason may name internal addresses
+		return nil, 0
+	}
+	current, version := h.meta.Table().SSO()
+	if current == nil {
+		httpjson.Error(rw, http.StatusNotFound, errNoSSO)
+	}
+	return current, version
 }
 
 // relyingParty returns the relying party for a configuration. It is kept, because it caches the provider's keys.
