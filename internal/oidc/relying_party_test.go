@@ -1,17 +1,22 @@
 package oidc_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/quorate/quorate/internal/oidc"
 	"github.com/quorate/quorate/internal/oidc/oidctest"
+	"github.com/quorate/quorate/outbound"
 )
 
 var registration = oidc.Registration{Issuer: oidctest.Issuer, ClientID: oidctest.Audience, ClientSecret: oidctest.ClientSecret, RedirectURL: oidctest.RedirectURL}
@@ -52,6 +57,35 @@ func TestCodeFlow(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+// remoteTokens is a provider whose token endpoint is a real server.
+type remoteTokens struct {
+	*oidctest.Provider
+
+	asker *outbound.Asker
+	url   string
+}
+
+func (p remoteTokens) PostForm(ctx context.Context, _ string, header http.Header, form url.Values) (status int, body []byte, err error) {
+	return p.asker.PostForm(ctx, p.url, header, form)
+}
+
+func TestCodeIsSentAgainIfTheIdleConnectionCloses(t *testing.T) {
+	var requests atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) {
+		if requests.Add(1) == 2 {
+			panic(http.ErrAbortHandler)
+		}
+		http.Error(rw, `{"error":"invalid_grant"}`, http.StatusBadRequest)
+	}))
+	defer server.Close()
+	party := oidc.NewRelyingParty(registration, remoteTokens{
+		Provider: oidctest.NewProvider(oidctest.NewECKey("a")), asker: outbound.NewAsker(outbound.New(server.URL), oidc.MaxDocumentBytes, 1), url: server.URL,
+	})
+	if err := errors.Join(party.Check(t.Context()), party.Check(t.Context())); err != nil || requests.Load() != 3 {
+		t.Errorf("%d requests and error %v, want 3 and none", requests.Load(), err)
 	}
 }
 
