@@ -29,8 +29,9 @@ func TestLM031_IdleConversations(t *testing.T) {
 		if !there(idle[0]) {
 			t.Error("a conversation has ended, and nobody wants that")
 		}
-		c.settings(`{"leanmessage.idle":"2m","messages.retention-grace":"0s"}`)
+		// Send first: this conversation is idle too, and a sweep may follow the new setting at once.
 		c.do("ann", &state.SendMessage{Conversation: busy, Body: []byte("hello")})
+		c.settings(`{"leanmessage.idle":"2m","messages.retention-grace":"0s"}`)
 		c.crash(c.nodes[2])
 		for range 3 {
 			time.Sleep(time.Minute) // of the bubble's clock
