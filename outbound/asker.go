@@ -7,27 +7,37 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptrace"
 	"net/url"
+	"sync/atomic"
 	"time"
 )
 
 const jsonType = "application/json; charset=utf-8"
 
 // Asker is an HTTP client for calls to external servers. It follows no redirects, and limits the size of responses.
+//
+// A server may close an idle connection just as a request is sent on it. So a request that gets no byte of a response
+// on a reused connection is sent once more, on a new one. The server may then see it twice.
 type Asker struct {
-	client   http.Client
+	pooled   *http.Client
+	fresh    *http.Client // opens a connection for each request
 	maxBytes int64
 }
 
 // NewAsker returns a client that connects through dialer, and accepts response bodies of at most maxBytes. It keeps up
 // to maxIdle idle connections per host.
 func NewAsker(dialer *Dialer, maxBytes int64, maxIdle int) *Asker {
-	return &Asker{maxBytes: maxBytes, client: http.Client{
-		Transport: &http.Transport{
-			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: maxIdle, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
-		},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}}
+	client := func(fresh bool) *http.Client {
+		return &http.Client{
+			Transport: &http.Transport{
+				DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxResponseHeaderBytes: 64 << 10,
+				DisableKeepAlives: fresh, MaxIdleConnsPerHost: maxIdle, IdleConnTimeout: time.Minute,
+			},
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		}
+	}
+	return &Asker{pooled: client(false), fresh: client(true), maxBytes: maxBytes}
 }
 
 // Post sends a JSON body, and returns the response's status and body. ctx bounds the whole exchange. Errors omit the
@@ -50,14 +60,14 @@ func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status 
 }
 
 func (a *Asker) do(ctx context.Context, method, to string, header http.Header, body []byte) (status int, response []byte, err error) {
-	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
-	if err != nil {
-		return 0, nil, errors.New("its address is no URL")
-	}
-	r.Header = header
-	got, err := a.client.Do(r)
-	if failed, ok := errors.AsType[*url.Error](err); ok {
-		err = failed.Err
+	var unanswered atomic.Bool // on a reused connection
+	got, err := send(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GetConn:              func(string) { unanswered.Store(false) },
+		GotConn:              func(c httptrace.GotConnInfo) { unanswered.Store(c.Reused) },
+		GotFirstResponseByte: func() { unanswered.Store(false) },
+	}), a.pooled, method, to, header, body)
+	if err != nil && unanswered.Load() && ctx.Err() == nil {
+		got, err = send(ctx, a.fresh, method, to, header, body)
 	}
 	if err != nil {
 		return 0, nil, err
@@ -68,4 +78,17 @@ func (a *Asker) do(ctx context.Context, method, to string, header http.Header, b
 		err = fmt.Errorf("its answer has more than %d bytes", a.maxBytes)
 	}
 	return got.StatusCode, response, err
+}
+
+func send(ctx context.Context, client *http.Client, method, to string, header http.Header, body []byte) (*http.Response, error) {
+	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
+	if err != nil {
+		return nil, errors.New("its address is no URL")
+	}
+	r.Header = header
+	got, err := client.Do(r)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		err = failed.Err
+	}
+	return got, err
 }

@@ -151,9 +151,6 @@ func (p *RelyingParty) redeem(ctx context.Context, m *metadata, code, verifier s
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	r, header := p.registration, http.Header{"Accept": {"application/json"}}
-	// This entry is not sent. It lets net/http retry on a new connection if the provider has just closed the idle one. A
-	// provider that did receive the code refuses it the second time.
-	header["Idempotency-Key"] = nil
 	form := url.Values{"grant_type": {"authorization_code"}, "code": {code}, "code_verifier": {verifier}, "redirect_uri": {r.RedirectURL}}
 	switch {
 	case r.ClientSecret == "":
