@@ -3,6 +3,7 @@
 package containers_test
 
 import (
+	"encoding/json"
 	"errors"
 	"net"
 	"net/http"
@@ -22,12 +23,13 @@ func TestHelmRestore(t *testing.T) {
 		r.check(os.WriteFile(passphrase, []byte("correct horse battery staple\n"), 0o400))
 		r.pods[0].exec("operator", "key", "create", "ann")
 		r.pods[0].exec("backup", "schedule", backups, "--every", "6h", "--keep", "28", "--passphrase-file", passphrase)
+		var old struct{ ID string }
 		r.await("a scheduled backup", func() error {
 			list, err := output(r.pods[0].command("backup", "list", backups, "--json", "--passphrase-file", passphrase))
-			if err == nil && list == "" {
-				err = errors.New("there is none")
+			if err != nil {
+				return err
 			}
-			return err
+			return json.NewDecoder(strings.NewReader(list)).Decode(&old)
 		})
 		for _, c := range append(r.pods, r.front) {
 			c.destroy()
@@ -53,7 +55,8 @@ func TestHelmRestore(t *testing.T) {
 				r.t.Errorf("%s lacks %s:\n%s", command, want, got)
 			}
 		}
-		if _, err := output(r.pods[0].command("backup", "restore", backups, "--new-cluster")); err == nil || !strings.Contains(err.Error(), "nothing is overwritten") {
+		// The restored schedule may have added a backup of the new cluster by now, so the old one has to be named.
+		if _, err := output(r.pods[0].command("backup", "restore", backups, "--new-cluster", "--backup", old.ID)); err == nil || !strings.Contains(err.Error(), "nothing is overwritten") {
 			r.t.Errorf("a second restore: %v", err)
 		}
 	})
