@@ -25,6 +25,9 @@ type sandbox struct {
 	count int // of containers so far
 }
 
+// logHeading begins the log of a container in the output of a failed test.
+const logHeading = "log of container"
+
 // inSandbox runs the test again in new namespaces, and calls body there.
 func inSandbox(t *testing.T, body func(*sandbox)) {
 	const variable = "CONTAINERS_SANDBOX"
@@ -44,7 +47,12 @@ func inSandbox(t *testing.T, body func(*sandbox)) {
 		t.Skipf("this needs unshare, ip and user namespaces: %v: %s", err, out)
 	}
 	out, err := enter(os.Args[0], "-test.v", "-test.timeout=9m", "-test.run=^"+t.Name()+"$")
-	t.Logf("%s", out)
+	// The containers' logs go first, so that the output ends with the reason of a failure.
+	report, logs, found := strings.Cut(string(out), logHeading)
+	if found {
+		t.Log(logHeading + logs)
+	}
+	t.Log(report)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +120,7 @@ func (s *sandbox) start(sp spec) *container {
 	go func() { _ = c.cmd.Wait(); close(c.ended) }()
 	s.t.Cleanup(func() {
 		if c.stop(syscall.SIGKILL); s.t.Failed() {
-			s.t.Logf("log of %s at %s:\n%s", c.name, c.ip, c.log())
+			s.t.Logf("%s %s at %s:\n%s", logHeading, c.name, c.ip, c.log())
 		}
 		if strings.Contains(c.log(), "is not a setting") {
 			s.t.Errorf("%s has an unknown variable: %s", c.name, c.log())
