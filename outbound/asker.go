@@ -60,14 +60,14 @@ func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status 
 }
 
 func (a *Asker) do(ctx context.Context, method, to string, header http.Header, body []byte) (status int, response []byte, err error) {
-	var unanswered atomic.Bool // on a reused connection
-	got, err := send(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
-		GetConn:              func(string) { unanswered.Store(false) },
-		GotConn:              func(c httptrace.GotConnInfo) { unanswered.Store(c.Reused) },
-		GotFirstResponseByte: func() { unanswered.Store(false) },
-	}), a.pooled, method, to, header, body)
-	if err != nil && unanswered.Load() && ctx.Err() == nil {
-		got, err = send(ctx, a.fresh, method, to, header, body)
+	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
+	if err != nil {
+		return 0, nil, errors.New("its address is no URL")
+	}
+	r.Header = header
+	got, err := a.send(r)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		err = failed.Err
 	}
 	if err != nil {
 		return 0, nil, err
@@ -80,15 +80,18 @@ func (a *Asker) do(ctx context.Context, method, to string, header http.Header, b
 	return got.StatusCode, response, err
 }
 
-func send(ctx context.Context, client *http.Client, method, to string, header http.Header, body []byte) (*http.Response, error) {
-	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
-	if err != nil {
-		return nil, errors.New("its address is no URL")
+// send sends r, and sends it again if a reused connection closes before the response begins.
+func (a *Asker) send(r *http.Request) (*http.Response, error) {
+	var unanswered atomic.Bool // on a reused connection
+	ctx := r.Context()
+	got, err := a.pooled.Do(r.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GetConn:              func(string) { unanswered.Store(false) },
+		GotConn:              func(c httptrace.GotConnInfo) { unanswered.Store(c.Reused) },
+		GotFirstResponseByte: func() { unanswered.Store(false) },
+	})))
+	if err == nil || !unanswered.Load() || ctx.Err() != nil {
+		return got, err
 	}
-	r.Header = header
-	got, err := client.Do(r)
-	if failed, ok := errors.AsType[*url.Error](err); ok {
-		err = failed.Err
-	}
-	return got, err
+	r.Body, _ = r.GetBody() // never fails for a bytes.Reader
+	return a.fresh.Do(r)
 }
