@@ -219,11 +219,33 @@ export const sees = (text: Match) => screen.findByText(text);
 export const labelled = (label: Match) => screen.findByLabelText(label);
 export const loses = (text: Match) =>
   waitFor(() => expect(screen.queryAllByText(text)).toHaveLength(0));
-export const tap = async (text: Match) => fireEvent.press(await sees(text));
-export const hold = async (text: Match) =>
-  fireEvent(await sees(text), "longPress");
-export const type = async (label: string, text: string) =>
-  fireEvent.changeText(await labelled(label), text);
+
+/**
+ * Sends an event to an element once it exists. `findBy` will not do: a render can replace the element before its
+ * promise resolves, and `fireEvent` ignores an unmounted one.
+ */
+export async function fire(
+  get: () => Parameters<typeof fireEvent>[0],
+  event: string,
+  ...data: unknown[]
+): Promise<void> {
+  for (;;) {
+    await waitFor(get);
+    let element;
+    try {
+      element = get();
+    } catch {
+      continue; // it is gone again
+    }
+    return fireEvent(element, event, ...data);
+  }
+}
+
+export const tap = (text: Match) => fire(() => screen.getByText(text), "press");
+export const hold = (text: Match) =>
+  fire(() => screen.getByText(text), "longPress");
+export const type = (label: string, text: string) =>
+  fire(() => screen.getByLabelText(label), "changeText", text);
 
 /** Taps the button with this label, once it is enabled. */
 export async function press(label: Match): Promise<void> {

@@ -32,6 +32,7 @@ import {
   Phone,
   becomes,
   fileOf,
+  fire,
   hold,
   labelled,
   loses,
@@ -117,7 +118,7 @@ describe("the chat list", () => {
     await hold("Tea");
     await tap("Pin");
     await becomes(async () => (await annsChat()).pinned, true);
-    fireEvent(await sees("Tea"), "accessibilityAction", {
+    await fire(() => screen.getByText("Tea"), "accessibilityAction", {
       nativeEvent: { actionName: "Mute" },
     });
     await labelled("Muted");
@@ -682,7 +683,7 @@ describe("the phone", () => {
       await labelled("Message");
       back();
     } else
-      fireEvent(await labelled("Message"), "dismissed", {
+      await fire(() => screen.getByLabelText("Message"), "dismissed", {
         nativeEvent: { dismissCount: 1 },
       });
     await sees("Chats");
