@@ -72,7 +72,8 @@ type Options struct {
 	CacheGrowthBytes int64
 
 	// MemTableBytes is the size of a memtable of the state store. The log store's memtables are a quarter as large. If
-	// flushes fall behind, a store keeps up to four memtables, and then writes stall. Default 20 MiB.
+	// flushes fall behind, a store keeps up to four memtables, and then writes stall. A store also rewrites its
+	// manifest when that reaches this size. Default 20 MiB.
 	MemTableBytes int
 
 	// Compactions limits the total number of concurrent compactions in both stores. Each store can always run one

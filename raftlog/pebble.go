@@ -76,6 +76,7 @@ func (s *Stores) commonOptions(fs vfs.FS, monitor *storeMonitor, pace *pacing) *
 		FormatMajorVersion:          pebbleFormat,
 		MemTableSize:                uint64(s.opts.MemTableBytes),
 		MemTableStopWritesThreshold: 4,
+		MaxManifestFileSize:         int64(s.opts.MemTableBytes), // each flush adds to it, and each start reads all of it
 		L0CompactionThreshold:       4,
 		L0StopWritesThreshold:       64, // a burst of writes slows reads instead of stalling writes
 		CompactionConcurrencyRange:  func() (int, int) { return 1, upper },
