@@ -88,7 +88,9 @@ func startWeek(c *testCluster) *week {
 	for _, n := range c.nodes {
 		n.wall, n.tune = w.skipped.now, func(env *Env) {
 			env.DecodedRows = 64
-			env.Stores.MemTableBytes, env.Stores.RecentTotalBytes = 128<<10, 256<<10
+			// Deleted rows stay until the next compaction. With larger memtables, there are so few compactions in a day
+			// that their timing changes the day's mean by several per cent.
+			env.Stores.MemTableBytes, env.Stores.RecentTotalBytes = 32<<10, 256<<10
 			env.Replicas.SnapshotBytes, env.Replicas.TrailingBytes, env.Replicas.TrailingEntries = 64<<10, 64<<10, 64
 		}
 	}
