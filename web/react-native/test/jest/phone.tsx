@@ -248,10 +248,12 @@ export const type = (label: string, text: string) =>
   fire(() => screen.getByLabelText(label), "changeText", text);
 
 /** Taps the button with this label, once it is enabled. */
-export async function press(label: Match): Promise<void> {
-  await waitFor(() => expect(screen.getByLabelText(label)).toBeEnabled());
-  fireEvent.press(screen.getByLabelText(label));
-}
+export const press = (label: Match) =>
+  fire(() => {
+    const button = screen.getByLabelText(label);
+    expect(button).toBeEnabled();
+    return button;
+  }, "press");
 
 export async function send(text: string, label = "Message"): Promise<void> {
   await type(label, text);
