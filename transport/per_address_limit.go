@@ -61,14 +61,17 @@ func (t *pendingSlot) signIn() {
 	t.release()
 }
 
-// release frees the slot. Later calls do nothing.
+// release frees the slot once. The slot is free when any call returns, including a concurrent one.
 func (t *pendingSlot) release() {
-	if t.released.Swap(true) {
+	if t.released.Load() {
 		return
 	}
 	g := t.limit
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	if t.released.Swap(true) { // under the lock, so that whoever sees the flag also finds the counts reduced
+		return
+	}
 	g.mu.total--
 	if g.mu.byPrefix[t.prefix]--; g.mu.byPrefix[t.prefix] == 0 {
 		delete(g.mu.byPrefix, t.prefix)
