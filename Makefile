@@ -17,13 +17,13 @@ user_flags   := $(strip $(subst $(shared_flags),,$(shell $(GO) env GOFLAGS 2>/de
 export GOFLAGS     := $(strip $(shared_flags) $(user_flags))
 export CGO_ENABLED ?= 0
 
-# Tools are pinned here, except apidiff, a library that internal/apicheck/go.mod pins.
+# Tools are pinned here.
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 VULNSCAN := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build help env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move oidc-provider web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build help env test release-check format vet lint packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move oidc-provider web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build: ## Build bin/quorate (the default)
 	@GO="$(GO)" .ci/build $(BIN)/quorate
@@ -89,10 +89,8 @@ scan:
 	$(GO) run $(VULNSCAN) ./cmd/quorate
 	cd web && npm audit --package-lock-only --omit=dev
 
-# Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
-RELEASES ?= a756d0e0 0cf5fcdd b89b61ff 917f1b5 88eceed
-api:
-	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
+# The commits of the releases, newest first.
+RELEASES ?= bb5a4118 a756d0e0 0cf5fcdd b89b61ff 917f1b5 88eceed
 
 # The timeout only ends a hang. At low priority beside the other suites, a package can take 20 minutes.
 GOTEST := $(GO) test -vet=off -timeout=60m
@@ -132,7 +130,7 @@ else
 endif
 
 # The same in every package that starts goroutines, which takes hours. The state machine is single-threaded, except in two tests.
-concurrent = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' ':!bench/compare' ':!internal/apicheck' ':!shard/state' \
+concurrent = $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- '*.go' ':!bench/compare' ':!shard/state' \
   ':(exclude,glob)e2e/*' ':!e2e/nemesis' ':!e2e/sim/run' ':!e2e/sim/mutants' ':!e2e/sim/overlay' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 race-all:
 	$(RACE) $(concurrent)

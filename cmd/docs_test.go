@@ -44,10 +44,10 @@ func TestDocLinks(t *testing.T) {
 	}
 }
 
-// oldRelease matches the numbers and commits of the releases before 0.6.0. A bare 0.5 is usually a time or a fraction,
+// oldRelease matches the numbers and commits of the releases before 0.7.0. A bare 0.5 is usually a time or a fraction,
 // and v0.4.0 is the version of a Go module.
-var oldRelease = regexp.MustCompile(`(?i)(^|[^\w.])0\.[1-5]\.[0x]\b|\b(releases?|version|quorate) v?0\.[1-5]\b|` +
-	`(^|[^\w/])(88eceed|917f1b5|b89b61f|0cf5fcd|a756d0e)`)
+var oldRelease = regexp.MustCompile(`(?i)(^|[^\w.])0\.[1-6]\.[0x]\b|\b(releases?|version|quorate) v?0\.[1-6]\b|` +
+	`(^|[^\w/])(88eceed|917f1b5|b89b61f|0cf5fcd|a756d0e|bb5a411)`)
 
 // TestDocsDescribeThisRelease checks that only the pages about upgrades and formats name old releases.
 func TestDocsDescribeThisRelease(t *testing.T) {

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.github.quorate</groupId>
   <artifactId>quorate-client</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <name>Quorate client</name>
   <description>The Kotlin client of Quorate, for Android and the JVM.</description>
   <licenses>

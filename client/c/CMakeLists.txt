@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.21)
-project(quorate VERSION 0.6.0 LANGUAGES C)
+project(quorate VERSION 0.7.0 LANGUAGES C)
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 

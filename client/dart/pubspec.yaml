@@ -1,6 +1,6 @@
 name: quorate
 description: The Quorate chat client for Flutter and Dart, on mobile and desktop.
-version: 0.6.0
+version: 0.7.0
 publish_to: none
 
 environment:

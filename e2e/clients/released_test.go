@@ -20,7 +20,11 @@ type release struct {
 	hasActions      bool // its outboxes keep actions
 }
 
-var releases = []release{{version: "0.4.0", commit: "0cf5fcdd"}, {version: "0.5.0", commit: "a756d0e0", hasActions: true}}
+var releases = []release{
+	{version: "0.4.0", commit: "0cf5fcdd"},
+	{version: "0.5.0", commit: "a756d0e0", hasActions: true},
+	{version: "0.6.0", commit: "bb5a4118", hasActions: true},
+}
 
 // releasedDrivers say how to build a driver in a release's source, and how to run it from there.
 var releasedDrivers = map[string]struct {

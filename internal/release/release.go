@@ -3,7 +3,7 @@
 package release
 
 // Version is the number of this release.
-const Version = "0.6.0"
+const Version = "0.7.0"
 
 // FormatLevel is the newest format level that this build supports. docs/design/formats.md lists what each level adds.
-const FormatLevel = 23
+const FormatLevel = 24
