@@ -18,7 +18,12 @@ type Dialer struct {
 	named  map[string]bool
 	direct net.Dialer
 	public net.Dialer
+
+	refusal error // if not nil, the result of every dial
 }
+
+// Refusing returns a dialer that connects to nothing, and fails with err.
+func Refusing(err error) *Dialer { return &Dialer{refusal: err} }
 
 // New returns a dialer that connects to public addresses. It also connects to the named servers, even if they are in a
 // private network. Each name is a base URL, a host:port, or a host. A host without a port allows all of that host's
@@ -52,6 +57,9 @@ func HostPort(server string) string {
 
 // DialContext connects to host:port. It has the signature that http.Transport expects.
 func (d *Dialer) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
+	if d.refusal != nil {
+		return nil, d.refusal
+	}
 	host, _, _ := net.SplitHostPort(address) // a malformed address fails in the dial below
 	if d.named[address] || host != "" && d.named[host] {
 		return d.direct.DialContext(ctx, network, address)

@@ -101,6 +101,14 @@ func (d *Document) Column(name string) []byte {
 	return nil
 }
 
+// WithColumn gives an existing column another value, and returns the value of the document's row.
+func (d *Document) WithColumn(name string, value []byte) []byte {
+	if i, ok := find(d.Columns, name); ok {
+		d.Columns[i].Value = value
+	}
+	return d.append(nil)
+}
+
 // IndexKeyPrefix begins the name of a secret that holds the document's key in a unique index. The prefix exists since
 // format level 15, and no column name begins with it. [Save.Unique] is allowed to list such a name as a path, and the
 // secret's value must then be unique. Quorate computes these secrets itself, so a save is allowed to set them on behalf

@@ -26,6 +26,17 @@ func FileInRow(key, value []byte) (FileRow, bool) {
 	return row, err == nil
 }
 
+// WithBlobs returns the value of the file's row, after change has been called for each of its blobs.
+func (r FileRow) WithBlobs(change func(*Blob)) []byte {
+	for i := range r.Parts {
+		change(&r.Parts[i])
+	}
+	for i := range r.Thumbnails {
+		change(&r.Thumbnails[i].Blob)
+	}
+	return encodeRow(r.File)
+}
+
 func decodeFileRow(key, value []byte) (FileRow, error) {
 	scope, id, err := kernel.SplitKey(key)
 	if err != nil {
