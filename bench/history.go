@@ -2,9 +2,9 @@ package bench
 
 import (
 	"context"
-	"encoding/hex"
+	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
-	"hash/fnv"
 	"io"
 	"math/rand/v2"
 	"sync/atomic"
@@ -189,9 +189,8 @@ func (r *historyRun) prepare(ctx context.Context, i int) error {
 // conversationOf derives a conversation id from a name and an index, so that a later run can find it. Like any other
 // id, it has 24 hex digits.
 func conversationOf(name string, i int) wire.ConversationID {
-	h := fnv.New128a()
-	fmt.Fprintf(h, "%s %d", name, i)
-	return wire.ConversationID(hex.EncodeToString(h.Sum(nil)[:12]))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", name, i))
+	return wire.NewConversationID(int64(binary.BigEndian.Uint32(sum[:])), binary.BigEndian.Uint64(sum[4:])) // users may choose only such ids
 }
 
 // fill sends n messages concurrently.

@@ -36,19 +36,19 @@ func TestDocLimits(t *testing.T) {
 		}
 	}
 	page, err := template.New(limitsTemplate).Funcs(template.FuncMap{
-		"const":    newConstants().value,
-		"match":    matchNumber,
-		"setting":  settingOf,
-		"hardened": hardenedValue,
-		"number":   func(s string) (int64, error) { return strconv.ParseInt(s, 10, 64) },
-		"parse":    time.ParseDuration,
-		"count":    formatCount,
-		"size":     formatSize,
-		"time":     formatTime,
-		"nanos":    func(n int64) time.Duration { return time.Duration(n) },
-		"millis":   func(n int64) time.Duration { return time.Duration(n) * time.Millisecond },
-		"seconds":  func(n int64) time.Duration { return time.Duration(n) * time.Second },
-		"fields":   strings.Fields,
+		"const":   newConstants().value,
+		"match":   matchNumber,
+		"setting": settingOf,
+		"default": defaultOf,
+		"number":  func(s string) (int64, error) { return strconv.ParseInt(s, 10, 64) },
+		"parse":   time.ParseDuration,
+		"count":   formatCount,
+		"size":    formatSize,
+		"time":    formatTime,
+		"nanos":   func(n int64) time.Duration { return time.Duration(n) },
+		"millis":  func(n int64) time.Duration { return time.Duration(n) * time.Millisecond },
+		"seconds": func(n int64) time.Duration { return time.Duration(n) * time.Second },
+		"fields":  strings.Fields,
 	}).Parse(string(text))
 	if err != nil {
 		t.Fatal(err)
@@ -86,14 +86,13 @@ func settingOf(name string) (appsettings.Setting, error) {
 	return all[i], nil
 }
 
-// hardenedValue returns the number that "app harden" gives to a setting.
-func hardenedValue(name string) (int64, error) {
-	for _, change := range appsettings.Harden(nil) {
-		if change.Setting == name {
-			return strconv.ParseInt(change.To, 10, 64)
-		}
+// defaultOf returns the default of a setting that is a count or a size.
+func defaultOf(name string) (int64, error) {
+	s, err := settingOf(name)
+	if n, ok := appsettings.ParseSize(s.Default); ok || err != nil {
+		return n, err
 	}
-	return 0, fmt.Errorf("app harden does not set %s", name)
+	return 0, fmt.Errorf("the default of %s is no number", name)
 }
 
 func formatCount(n int64) string {

@@ -23,6 +23,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/internal/exectest"
 )
 
@@ -60,11 +61,14 @@ type Cluster struct {
 	firstPort int
 }
 
-// Start runs "quorate dev" on free ports, and waits until it is ready. The cluster is stopped when the test ends.
+// Start runs "quorate dev" with [Unlimited] on free ports, and waits until it is ready. The cluster is stopped when the test ends.
 func Start(t *testing.T, args ...string) *Cluster {
 	t.Helper()
-	return StartIn(t, binary(t), t.TempDir(), args...)
+	return StartIn(t, binary(t), t.TempDir(), append(Unlimited(), args...)...)
 }
+
+// Unlimited returns the flags of "quorate dev" for users who name their groups, join them and never pause.
+func Unlimited() []string { return settingstest.Flags(settingstest.Unlimited()) }
 
 // StartIn is like Start, but runs the given binary in the given directory, which may hold an earlier cluster's data.
 func StartIn(t *testing.T, binary, dir string, args ...string) *Cluster {

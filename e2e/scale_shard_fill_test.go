@@ -189,7 +189,7 @@ func (d *shardData) fill(t *testing.T, deadline time.Time) bool {
 func (d *shardData) found(t *testing.T) {
 	sure(0, os.RemoveAll(d.dir))
 	sure(0, os.MkdirAll(d.path("run"), 0o700))
-	c := StartIn(t, binary(t), d.path("run"), "--nodes=1", "--shards=1")
+	c := StartIn(t, binary(t), d.path("run"), append(Unlimited(), "--nodes=1", "--shards=1")...)
 	defer c.Stop()
 	c.Run(nil, "cluster", "set", "balance=off", "split.commands=0", "split.busy=0", "scrub.every=0")
 	sure(0, json.Unmarshal([]byte(c.Run(nil, "app", "create", "expiring", "--json")), &d.Expiring))

@@ -231,7 +231,7 @@ func (a BootstrapApp) validate() error {
 	if len(a.Key) < minSecret || len(a.MasterKey) < minSecret || a.Key == a.MasterKey {
 		errs = append(errs, fmt.Errorf("app %s needs a key and a different master key, each of at least %d characters", a.ID, minSecret))
 	}
-	if err := appsettings.Check(a.Settings); err != nil {
+	if err := appsettings.Check(appsettings.WithoutRetired(a.Settings)); err != nil {
 		errs = append(errs, fmt.Errorf("app %s: %w", a.ID, err))
 	}
 	return errors.Join(errs...)
@@ -250,7 +250,7 @@ func (c Config) bootstrap() cluster.Bootstrap {
 		b.Nodes = append(b.Nodes, n.node())
 	}
 	for _, a := range c.Bootstrap.Apps {
-		b.Apps = append(b.Apps, cluster.App{ID: a.ID, Name: a.Name, Key: cluster.Secret(a.Key), MasterKey: cluster.Secret(a.MasterKey), Settings: a.Settings})
+		b.Apps = append(b.Apps, cluster.App{ID: a.ID, Name: a.Name, Key: cluster.Secret(a.Key), MasterKey: cluster.Secret(a.MasterKey), Settings: appsettings.ForNewApp(a.Settings)})
 	}
 	return b
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -25,6 +26,8 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/transport"
@@ -126,7 +129,7 @@ func (c *testCluster) config(id wire.NodeID) Config {
 		Listen: Listen{Client: "c:1", Peer: "p:1", Gossip: "g:3"},
 		TLS:    TLS{CA: "-", Node: "-", Client: "-", PlainClients: true},
 		Bootstrap: Bootstrap{Shards: 4, Apps: []BootstrapApp{
-			{ID: testApp, Name: "test", Key: testKey, MasterKey: testMaster, Settings: map[string]string{"leanmessage.enabled": "on"}},
+			{ID: testApp, Name: "test", Key: testKey, MasterKey: testMaster, Settings: testSettings()},
 		}},
 	}
 	for _, n := range c.nodes {
@@ -134,6 +137,13 @@ func (c *testCluster) config(id wire.NodeID) Config {
 		cfg.Bootstrap.Nodes = append(cfg.Bootstrap.Nodes, BootstrapNode{ID: n.id, Peer: id + ":1", Gossip: id + ":3", HTTP: id + ":2", QUIC: id + ":2"})
 	}
 	return cfg
+}
+
+// testSettings are those of "quorate dev", without limits.
+func testSettings() map[string]string {
+	settings := settingstest.Unlimited()
+	maps.Copy(settings, appsettings.Demo())
+	return settings
 }
 
 // testNet is a node's place in the network in memory.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/importer/loader"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 	"github.com/quorate/quorate/wire/pb"
@@ -110,9 +110,9 @@ func TestReportOnImportedConversations(t *testing.T) {
 		s.says("ok ok ok ok", s.inChat("", "remove_members", "big", `,"users":["m1","m2"]`), s.inChat("eve", "request_join", "big", ""),
 			s.inChat("eve", "add_members", "big", `,"users":["zed"]`), s.inChat("", "set_policy", "c1", `,"policy":{"slow_seconds":1}`))
 		s.says("ok", s.outcomeFor("ann", "create_conversation", `{"id":"native"}`))
-		var all importedchats.Page
-		for at := new(importedchats.Request); at != nil; {
-			var page importedchats.Page
+		var all joinrule.Page
+		for at := new(joinrule.Request); at != nil; {
+			var page joinrule.Page
 			s.operate(http.MethodGet, "/v1/app/imported?members=true&after="+url.QueryEscape(string(sure(json.Marshal(at)))), nil, &page)
 			all.Following, all.Open, all.Added, at = all.Following+page.Following, slices.Concat(all.Open, page.Open), slices.Concat(all.Added, page.Added), page.Next
 		}
@@ -125,7 +125,7 @@ func TestReportOnImportedConversations(t *testing.T) {
 
 func TestReportOnImportedConversationsAsksEdges(t *testing.T) {
 	play(t, func(s *stage) {
-		var up, down importedchats.Support
+		var up, down joinrule.Support
 		edge := s.addEdge()
 		s.operate(http.MethodGet, "/v1/app/imported", nil, &up)
 		s.stop(edge)

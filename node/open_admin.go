@@ -8,7 +8,6 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/doctor"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/delivery"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/requests/serverapi"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/document"
@@ -36,9 +35,6 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	settle := func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error) {
 		return delivery.SettleHookEvents(ctx, n.router, app, c)
 	}
-	joinSupport := func(ctx context.Context) importedchats.Support {
-		return doctor.ImportedJoinSupport(ctx, n.mux, n.table())
-	}
 	apps := admin.NewApps(n.meta, host, operator, validateApp, logger)
 	return &admin.Handlers{
 		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.rollout, n.writeCheck),
@@ -63,7 +59,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
 		Reports:     admin.NewReports(host.reports(), host, &serverapi.Server{Dispatcher: n.dispatcher}),
-		Stats:       admin.NewAppStats(host.Queries(), host, wall, joinSupport),
+		Stats:       admin.NewAppStats(host.Queries(), host, wall),
 		Users:       admin.NewUsers(host, host.Queries(), n.sessions.Summary),
 		Activity:    admin.NewActivity(n.table, n.mux.Call, n.limiter.Storage, wall),
 		Schedule:    admin.NewBackupSchedule(n.meta, n.mux.Call),
@@ -87,6 +83,6 @@ func (n *Node) examine(ctx context.Context, fix bool) Examination {
 	defer cancel()
 	_ = n.meta.Refresh(refreshCtx) // the checks must also work without a quorum, so that they can name the missing nodes
 	d := doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall)
-	d.Survey, d.Shards, d.CheckProvider = n.survey(), n.shardClient.Queries(), n.providers.Check
+	d.Survey, d.CheckProvider = n.survey(), n.providers.Check
 	return d.Examine(ctx, fix)
 }

@@ -14,12 +14,12 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/admin/export"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
 	"github.com/quorate/quorate/node/internal/requests/attachments"
 	"github.com/quorate/quorate/node/internal/requests/finder"
 	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/internal/router/shardclient"
@@ -70,7 +70,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(finder.ConversationsQuery, finds, fromIndex(n.answerConversations)),
 		query.Handle(finder.UsersQuery, finds, fromIndex(finder.AnswerUsers)),
 		query.Handle(admin.DailyMessagesQuery, appScans, fromStateWithContext(admin.AnswerDailyMessages)),
-		query.Handle(importedchats.Query, appScans, fromStateWithContext(importedchats.Answer)),
+		query.Handle(joinrule.Query, appScans, fromStateWithContext(joinrule.Answer)),
 		query.Handle(erasure.SlotsQuery, operators, fromState(erasure.AnswerSlots)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),

@@ -18,12 +18,12 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/node/internal/admin/export"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
 	"github.com/quorate/quorate/node/internal/requests/attachments"
 	"github.com/quorate/quorate/node/internal/requests/finder"
 	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/node/internal/sessions"
@@ -57,7 +57,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQueryOf(t, finder.ConversationsQuery, &pb.QueryConversations{Sort: []string{"id"}}, finder.Page{Rows: []finder.Row{{Edge: []byte("{}"), Value: []byte("v")}}, More: true}),
 		goldenQueryOf(t, finder.UsersQuery, &pb.QueryUsers{Sort: []string{"id"}}, finder.Page{More: true}),
 		goldenQuery(t, admin.DailyMessagesQuery),
-		goldenQuery(t, importedchats.Query),
+		goldenQuery(t, joinrule.Query),
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, erasure.SlotsQuery),
 		goldenQuery(t, export.Query),

@@ -20,7 +20,6 @@ import (
 type appCmd struct {
 	Show     appShowCmd     `cmd:"" help:"Show an app and its settings."`
 	Set      appSetCmd      `cmd:"" help:"Change an app's settings."`
-	Harden   appHardenCmd   `cmd:"" help:"Turn on safe settings: private conversations and rate limits."`
 	Stats    appStatsCmd    `cmd:"" help:"Show an app's daily active users."`
 	Create   appCreateCmd   `cmd:"" help:"Create an app and print its keys."`
 	Delete   appDeleteCmd   `cmd:"" help:"Delete an app with all its data."`
@@ -36,6 +35,7 @@ type appCmd struct {
 	Undo     appUndoCmd     `cmd:"" name:"import-undo" help:"Restore what imports deleted or overwrote."`
 	Index    appIndexCmd    `cmd:"" help:"Apply unique indexes to existing objects, and list duplicates."`
 
+	OpenGroups appOpenGroupsCmd `cmd:"" help:"List the groups that anyone can join, and those that have been closed without a policy."`
 	ClaimFiles appClaimFilesCmd `cmd:"" help:"Take over a restored app's files in a bucket, so that this cluster may delete them."`
 }
 
@@ -150,6 +150,13 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 	}
 	if a.Key != "" {
 		fmt.Fprintf(w, "key\t%s\nmaster key\t%s\n", a.Key, a.MasterKey)
+	}
+	if a.PublicKey {
+		fmt.Fprintln(w, "public key\tyes: LeanCloud's SDKs carry it, so it signs no token")
+	}
+	if a.EventSecret != "" {
+		fmt.Fprintf(w, "event secret\t%s\n", a.EventSecret)
+		defer e.say("The event secret is printed only once. Give it to your back end, which checks each request's signature with it.")
 	}
 	if err := w.Flush(); err != nil {
 		return err

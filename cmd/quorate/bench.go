@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -51,16 +52,27 @@ func (f loadFlags) load() bench.Load {
 	return bench.Load{Rate: f.Rate, InFlight: f.InFlight, Limit: f.Limit, Warmup: f.Warmup, Duration: f.Duration}
 }
 
-// measure runs a scenario against the cluster, and prints its report.
+// measure runs a scenario against the cluster without the default rate limits, and prints its report.
 func (f *benchFlags) measure(ctx context.Context, e *env, s bench.Scenario) error {
 	if err := s.Validate(); err != nil {
 		return misused("%v", err)
 	}
-	target, err := f.target(ctx, e)
+	p, err := f.profile()
 	if err != nil {
 		return err
 	}
-	return e.measure(ctx, s, target, f.JSON)
+	target, err := f.target(ctx, e, p)
+	if err != nil {
+		return err
+	}
+	if _, measuresLimits := s.(bench.Flood); measuresLimits || p.MasterKey == "" {
+		return e.measure(ctx, s, target, f.JSON)
+	}
+	restore, err := p.liftRateLimits(ctx)
+	if err != nil {
+		return err
+	}
+	return errors.Join(e.measure(ctx, s, target, f.JSON), restore())
 }
 
 // measure runs a scenario, and prints its report. It returns an error if the report contains a failure.
@@ -82,16 +94,12 @@ func (e *env) measure(ctx context.Context, s bench.Scenario, target bench.Target
 }
 
 // target returns the cluster that the flags select. Without the master key, the nodes' resource usage is not measured.
-func (f *benchFlags) target(ctx context.Context, e *env) (bench.Target, error) {
-	p, err := f.profile()
-	if err != nil {
-		return bench.Target{}, err
-	}
+func (f *benchFlags) target(ctx context.Context, e *env, p profile) (bench.Target, error) {
 	if p.MasterKey == "" && f.Transport != "" {
 		return bench.Target{}, misused("--transport needs the app's master key to list the nodes: set QUORATE_MASTER_KEY, or give server URLs of that transport")
 	}
 	if p.MasterKey == "" {
-		e.say("the nodes' resource usage is not measured without the app's master key (QUORATE_MASTER_KEY)")
+		e.say("the nodes' resource usage is not measured without the app's master key (QUORATE_MASTER_KEY), and the app's rate limits apply")
 	}
 	t, err := p.target(ctx, f.Transport)
 	t.ProbeDir = f.ProbeDir

@@ -18,7 +18,7 @@ type benchFloodCmd struct {
 
 // Help returns the extended text for --help.
 func (benchFloodCmd) Help() string {
-	return `Measures the send latency of ordinary users twice: alone, and while one user sends as fast as the nodes read and ignores every refusal. Prints the ratio of the two 99th percentiles. Run "quorate app harden" first, or the flood has no limit.`
+	return `Measures the send latency of ordinary users twice: alone, and while one user sends as fast as the nodes read and ignores every refusal. Prints the ratio of the two 99th percentiles. Unlike the other benchmarks, it leaves the app's rate limits on.`
 }
 
 // Run runs the flood benchmark.

@@ -41,7 +41,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
 	}
-	cfg, ca, err := c.createCluster(c.Dir, node.TLS{PlainClients: c.PlainClients}, "", nil)
+	cfg, ca, err := c.createCluster(c.Dir, node.TLS{PlainClients: c.PlainClients}, "")
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 
 // createCluster writes the directory of a cluster's first node. It creates a new CA, and the operator app, whose master
 // key administers the cluster. If appID is empty, the app gets a random id.
-func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID, appSettings map[string]string) (node.Config, *transport.CA, error) {
+func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID) (node.Config, *transport.CA, error) {
 	name := initPrefix + strings.ToLower(rand.Text()[:10])
 	ca, err := transport.NewCA(name, clock.System)
 	if err != nil {
@@ -76,7 +76,7 @@ func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID,
 		return node.Config{}, nil, err
 	}
 	w.Name = cmp.Or(w.Name, "n1")
-	first := node.BootstrapApp{ID: cmp.Or(appID, app.ID), Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey), Settings: appSettings}
+	first := node.BootstrapApp{ID: cmp.Or(appID, app.ID), Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey)}
 	cfg := node.Config{
 		Cluster: name, Node: w.Name, TLS: tls, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
 		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.advertised()}, Apps: []node.BootstrapApp{first}},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"os"
@@ -19,6 +20,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/web"
 )
@@ -313,14 +315,14 @@ func (d *devCluster) awaitReady(ctx context.Context) error {
 	return nil
 }
 
-// setUpApp applies the --app-setting flags to the app.
+// setUpApp applies the --app-setting flags to the app. It also marks the app as a demo, in case a release without
+// that mark has created it.
 func (d *devCluster) setUpApp(ctx context.Context) error {
-	if len(d.cmd.AppSettings) == 0 {
-		return nil
-	}
+	settings := map[string]string{auth.SettingKeyPublic: auth.KeyOfDemo}
+	maps.Copy(settings, d.cmd.AppSettings)
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	change := nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: d.cmd.AppSettings, Now: true}}
+	change := nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings, Now: true}}
 	if err := d.layout.profile().request(ctx, change, new(node.AppInfo)); err != nil {
 		return fmt.Errorf("change settings of the app: %w", err)
 	}

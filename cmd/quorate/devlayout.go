@@ -19,6 +19,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/textfile"
 	"github.com/quorate/quorate/transport"
@@ -216,7 +217,7 @@ func (l *devLayout) config(p devNodeSpec) node.Config {
 		Bootstrap: node.Bootstrap{Shards: l.Shards, Apps: []node.BootstrapApp{
 			{
 				ID: wire.AppID(l.App.ID), Name: "dev", Key: l.App.Key, MasterKey: l.App.MasterKey,
-				Settings: map[string]string{"leanmessage.enabled": "on"}, // so that SDKs can be tried at once
+				Settings: appsettings.Demo(),
 			},
 		}},
 	}

@@ -15,7 +15,6 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/transport"
@@ -50,7 +49,7 @@ type upNetwork struct {
 
 // Help returns the extended text for --help.
 func (upCmd) Help() string {
-	return `Creates a cluster with a hardened app that keeps its messages, or joins one, and gets a certificate from Let's Encrypt. The node runs as quorate.service if systemd has that unit, and otherwise in the foreground.
+	return `Creates a cluster with an app, or joins one, and gets a certificate from Let's Encrypt. The node runs as quorate.service if systemd has that unit, and otherwise in the foreground.
 
 It is safe to repeat: it finishes what is missing, and prints new links.
 
@@ -197,11 +196,7 @@ func (c *upCmd) createFirst(ctx context.Context, e *env, w locationFlags) error 
 	if err != nil {
 		return err
 	}
-	settings := map[string]string{"messages.retention": "forever"}
-	for _, change := range appsettings.Harden(nil) {
-		settings[change.Setting] = change.To
-	}
-	_, _, err = w.createCluster(c.Dir, node.TLS{}, app, settings)
+	_, _, err = w.createCluster(c.Dir, node.TLS{}, app)
 	return err
 }
 

@@ -27,7 +27,7 @@ type suite struct {
 // startSuite starts three nodes that serve clients only over TLS.
 func startSuite(t *testing.T) *suite {
 	t.Helper()
-	cluster := e2e.StartIn(t, binary, t.TempDir(), "--app-setting", "session.expire=on", "--app-setting", `push.notice={"alert":"news"}`)
+	cluster := e2e.StartIn(t, binary, t.TempDir(), append(e2e.Unlimited(), "--app-setting", `push.notice={"alert":"news"}`)...)
 	s := &suite{t: t, cluster: cluster, ca: cluster.CA(), pushes: startPushService(t, cluster)}
 	s.tls = cluster.UseTLS()
 	return s
@@ -36,7 +36,7 @@ func startSuite(t *testing.T) *suite {
 // startOneNode starts a cluster without TLS, for the tests that put a proxy before it.
 func startOneNode(t *testing.T) *suite {
 	t.Helper()
-	cluster := e2e.StartIn(t, binary, t.TempDir(), "--nodes", "1")
+	cluster := e2e.StartIn(t, binary, t.TempDir(), append(e2e.Unlimited(), "--nodes", "1")...)
 	return &suite{t: t, cluster: cluster, ca: cluster.CA()}
 }
 

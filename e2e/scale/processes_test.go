@@ -118,7 +118,7 @@ func startProcesses(t *testing.T) (*e2e.Cluster, *chat) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	processes := e2e.StartIn(t, binary, t.TempDir(), strings.Fields(fmt.Sprintf("--nodes %d --edges %d --zones %d", processNodes, processEdges, lifeZones))...)
+	processes := e2e.StartIn(t, binary, t.TempDir(), append(e2e.Unlimited(), strings.Fields(fmt.Sprintf("--nodes %d --edges %d --zones %d", processNodes, processEdges, lifeZones))...)...)
 	w := &world{t: t, reroute: func(at *machine, o *client.Options) {
 		o.Servers, o.Dialer, o.App, o.Key = []string{at.host}, nil, wire.AppID(processes.App.ID), processes.App.MasterKey
 	}}

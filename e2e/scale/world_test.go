@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/push"
@@ -87,7 +88,7 @@ func newWorld(t *testing.T, o options) *world {
 		w.stop(w.machines()...)
 		time.Sleep(5 * time.Second) // memberlist does not cancel a probe, which waits for up to eight intervals
 	})
-	bootstrap := node.Bootstrap{Shards: o.shards, Apps: []node.BootstrapApp{{ID: appID, Name: "scale", Key: appKey, MasterKey: masterKey}}}
+	bootstrap := node.Bootstrap{Shards: o.shards, Apps: []node.BootstrapApp{{ID: appID, Name: "scale", Key: appKey, MasterKey: masterKey, Settings: settingstest.Unlimited()}}}
 	for range o.nodes {
 		bootstrap.Nodes = append(bootstrap.Nodes, w.newNode().addresses())
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/internal/oidc/oidctest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/identity"
@@ -383,7 +384,7 @@ func (w *world) config(id wire.NodeID) node.Config {
 		Listen: node.Listen{Client: "c:1", Peer: "p:1", Gossip: "g:1"},
 		TLS:    node.TLS{CA: "-", Node: "-", Client: "-", PlainClients: true},
 		Bootstrap: node.Bootstrap{Shards: w.plan.shards, Apps: []node.BootstrapApp{
-			{ID: w.app, Name: string(w.app), Key: theKey, MasterKey: theMaster},
+			{ID: w.app, Name: string(w.app), Key: theKey, MasterKey: theMaster, Settings: settingstest.Unlimited()},
 		}},
 	}
 	for _, m := range w.nodes {

@@ -2,6 +2,7 @@ package appsettings
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/quorate/quorate/internal/properties"
@@ -46,19 +47,52 @@ const (
 	settingListers  = "conversation.listers"
 	settingProfiles = "profile.writers"
 	settingClasses  = "class.creators"
-	onlyApp         = "app"
+	onlyApp, anyone = "app", "anyone"
 
 	maxCount, maxBytes = 1_000_000_000, 1 << 50
 )
 
+// defaultRates are the limits per user, each for its class's period.
+//
+//nolint:gochecknoglobals // a table
+var defaultRates = map[ratelimit.Class]int64{
+	ratelimit.Sends:          60,
+	ratelimit.Conversations:  60,
+	ratelimit.FriendRequests: 30,
+	ratelimit.UploadBytes:    1 << 30,
+	ratelimit.Writes:         300,
+	ratelimit.Reads:          1200,
+	ratelimit.Searches:       120,
+	ratelimit.Background:     3000,
+	ratelimit.SignIns:        120, // enough for all of a user's devices to reconnect at once
+}
+
+// NoRateLimits returns the change that turns off every limit per user, as a load test needs.
+func NoRateLimits() map[string]string {
+	change := map[string]string{}
+	for class := range defaultRates {
+		change[class.Setting()] = "0"
+	}
+	return change
+}
+
 // ParseAbuseSettings parses only the abuse settings, which is cheaper than parsing all settings.
 func ParseAbuseSettings(texts map[string]string) (s AbuseSettings) {
-	for _, o := range s.all() {
-		if text, ok := texts[o.Name]; ok {
-			_ = o.parse(text) // a bad value leaves the field unchanged
-		}
-	}
+	parseInto(s.all(), inForce(texts))
+	s.resolveDefaults(texts)
 	return s
+}
+
+// resolveDefaults applies the defaults that depend on other settings.
+func (s *AbuseSettings) resolveDefaults(texts map[string]string) {
+	if creators := texts[settingClasses]; creators != anyone && creators != onlyApp {
+		s.AppCreatesClasses = !Moved(texts) && !Outdated(texts)
+	}
+	const uploads = ratelimit.UploadBytes
+	if inForce(texts)[uploads.Setting()] == "" { // the largest file that the app allows must fit
+		largest, _ := ParseSize(texts[settingFileSize])
+		s.PerUser[uploads] = max(s.PerUser[uploads], largest)
+	}
 }
 
 // Limit returns the per-user limit for a class of requests, or 0 for no limit.
@@ -74,9 +108,13 @@ func (s *AbuseSettings) all() []setting {
 		return fmt.Sprintf("Rate limit: %s per user per %s.%s 0: no limit.", what, c.PeriodName(), more)
 	}
 	rate := func(c ratelimit.Class, what, more string) setting {
-		return count(c.Setting(), &s.PerUser[c], help(c, what, more))
+		o := count(c.Setting(), &s.PerUser[c], help(c, what, more))
+		o.Default = strconv.FormatInt(defaultRates[c], 10)
+		return o
 	}
 	const uploads = ratelimit.UploadBytes
+	uploaded := size(uploads.Setting(), &s.PerUser[uploads], help(uploads, "uploaded bytes", " The default is at least files.size."))
+	uploaded.Default = strconv.FormatInt(defaultRates[uploads]>>30, 10) + "GiB"
 	return []setting{
 		rate(ratelimit.Sends, "messages, edits, reactions, pins, join requests and invited users", " Transient messages have a second budget of this size."),
 		rate(ratelimit.Conversations, "new conversations", ""),
@@ -86,22 +124,22 @@ func (s *AbuseSettings) all() []setting {
 		rate(ratelimit.Searches, "pages of search results", ""),
 		rate(ratelimit.Background, "read cursors, receipts and subscriptions", " Above it they are delayed, not refused."),
 		rate(ratelimit.SignIns, "sign-ins and reconnects", ""),
-		size(uploads.Setting(), &s.PerUser[uploads], help(uploads, "uploaded bytes", "")),
+		uploaded,
 		userList(settingExempt, &s.Exempt, "Users to whom no rate.* limit applies, such as bots. Slow mode, quotas and the leanmessage.rate.* limits still do."),
 		size(SettingStorageQuota, &s.Storage, "Quota: the size of the app's data and files, without replication. Above it, new messages, conversations, objects and files are refused. 0: no limit."),
 		count(SettingSessionQuota, &s.Sessions, "Quota: sessions of the app's users in the whole cluster. Further sign-ins have to wait. 0: no limit."),
-		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 1 },
-			"Who can choose the id of a new conversation. With app, users get only the random ids that the clients generate.", "anyone", onlyApp),
+		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 0 },
+			"Who can choose the id of a new conversation. With app, users get only the random ids that the clients generate.", onlyApp, anyone),
 		numbered(settingCreators, func(i int) { s.AppCreatesConversations = i == 1 },
-			"Who can create conversations, including direct chats, topics and private chats with official accounts. With app, clients open only those that exist.", "anyone", onlyApp),
+			"Who can create conversations, including direct chats, topics and private chats with official accounts. With app, clients open only those that exist.", anyone, onlyApp),
 		propertyNames(SettingConversationProtected, &s.ProtectedInConversations, "Properties of conversations that only the app's back end can set or remove."),
 		propertyNames(SettingProfileProtected, &s.ProtectedInProfiles, "Properties of profiles that only the app's back end can set or remove."),
 		numbered(settingListers, func(i int) { s.AppListsGroups = i == 1 },
 			"Who can put a group into the directory: whoever may change its policy, or only the app's back end.", "owners", onlyApp),
 		numbered(settingProfiles, func(i int) { s.AppWritesProfiles = i == 1 },
 			"Who can change the name, avatar and properties in a user's profile: that user too, or only the app's back end.", "user", onlyApp),
-		numbered(settingClasses, func(i int) { s.AppCreatesClasses = i == 1 },
-			"Who can create a class by saving its first object. With app, that needs the master key or an import, and clients get error 119.", "anyone", onlyApp),
+		numbered(settingClasses, func(i int) { s.AppCreatesClasses = i != 1 },
+			"Who can create a class by saving its first object. With app, that needs the master key or an import, and clients get error 119. auto: anyone in an app from LeanCloud, otherwise app.", auto, anyone, onlyApp),
 	}
 }
 

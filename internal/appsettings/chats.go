@@ -14,8 +14,7 @@ type ChatSettings struct {
 	Pairs        state.PairRules // the rules for direct chats
 	RecallMillis *int64          // how long messages in new conversations can be recalled; nil: the preset's default
 
-	BlocksStopAdds bool // a user cannot be added to a conversation by somebody whom they have blocked
-	Announced      bool // the app has sent a message to all users, so chat lists include such broadcasts
+	Announced bool // the app has sent a message to all users, so chat lists include such broadcasts
 
 	ListProperties properties.Names // the properties that chat lists carry, and can be filtered by
 }
@@ -26,7 +25,6 @@ const (
 	settingWriters  = "pair.writers"
 	settingBlocked  = "pair.blocked"
 	settingRecall   = "conversation.recall"
-	settingAdders   = "conversation.adders"
 )
 
 // SettingAnnounced is set only by the app's first broadcast to all users.
@@ -35,11 +33,9 @@ const SettingAnnounced = "chats.announced"
 // SettingListProperties is the name of the setting for [ChatSettings.ListProperties].
 const SettingListProperties = "chats.properties"
 
-const onlyUnblocked = "unblocked"
-
 // ParseChatSettings returns only the chat settings, which is cheaper than copying the whole result of [Parse].
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
-	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders])+len(texts[SettingListProperties]) > 0 {
+	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[SettingListProperties]) > 0 {
 		s = parsedSettings.get(texts).chats
 	}
 	s.Announced = texts[SettingAnnounced] != ""
@@ -79,8 +75,6 @@ func (s *ChatSettings) all() []setting {
 		numbered(settingWriters, rule(state.PairFriendsOnly), "Who can send messages to each other in direct chats, and notes with invitations.", "anyone", "friends"),
 		numbered(settingBlocked, rule(state.PairTellBlocked),
 			"What happens to a direct message from a blocked sender: it is dropped but appears to be sent, or it is refused.", "dropped", "refused"),
-		numbered(settingAdders, func(i int) { s.BlocksStopAdds = i == 1 },
-			"Who can add a user to a conversation, among those whom its policy allows. With unblocked, nobody whom that user has blocked.", "anyone", onlyUnblocked),
 	}
 }
 

@@ -7,8 +7,7 @@ import (
 
 // DeviceSettings bound a user's devices and sessions.
 type DeviceSettings struct {
-	Max    int  // devices on which a user can be signed in; 0: no limit
-	Expire bool // a session of the native protocol ends when its access token expires
+	Max int // devices on which a user can be signed in; 0: no limit
 
 	onPlatform [len(platforms)]int // like Max, for each element of platforms
 }
@@ -34,10 +33,7 @@ func ParseDeviceSettings(texts map[string]string) DeviceSettings {
 	return parsedSettings.get(texts).all.Devices
 }
 
-const (
-	settingMaxDevices = "devices.max"
-	settingExpire     = "session.expire"
-)
+const settingMaxDevices = "devices.max"
 
 func (s *DeviceSettings) all() []setting {
 	limit := func(name string, at *int, devices string) setting {
@@ -46,9 +42,7 @@ func (s *DeviceSettings) all() []setting {
 		o.Name = name
 		return o
 	}
-	expire := toggle("", &s.Expire, "Ends a native session when the app's token expires, unless the client has refreshed it.")
-	expire.Name = settingExpire
-	list := []setting{expire, limit(settingMaxDevices, &s.Max, "devices")}
+	list := []setting{limit(settingMaxDevices, &s.Max, "devices")}
 	for i, platform := range platforms {
 		list = append(list, limit(settingMaxDevices+"."+platform, &s.onPlatform[i], "devices of the platform "+platform))
 	}

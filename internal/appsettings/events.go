@@ -9,10 +9,13 @@ import (
 
 const eventsPrefix = "events."
 
+// SettingEventSecret names the secret that signs events and the requests to the before-hook.
+const SettingEventSecret = eventsPrefix + "secret"
+
 // EventSettings configure an app's webhook.
 type EventSettings struct {
 	URL    string
-	Secret string // see [CheckEventSecret]; empty: requests are not signed
+	Secret string // see [CheckEventSecret]
 	Types  string // the chosen types of events, separated by spaces; empty: all of [eventsink.DefaultTypes]
 	Before BeforeHookSettings
 }
@@ -46,13 +49,13 @@ func (s *Settings) events() []setting {
 	return []setting{
 		webhook(eventsPrefix+"before", &before.URL, "URL of the before-hook, which is called before a message or conversation is stored or changed. Its requests are signed with events.secret."),
 		timeout,
-		choice(eventsPrefix+"before.down", &before.Down, []string{HookDownPass, HookDownRefuse}, "What happens to a request when the server in events.before gives no valid response in time."),
+		choice(eventsPrefix+"before.down", &before.Down, []string{HookDownRefuse, HookDownPass}, "What happens to a request when the server in events.before gives no valid response in time."),
 		choice(eventsPrefix+"before.texts", &before.Texts, []string{HookTextsRequests, HookTextsAll, HookTextsNone},
 			"What the before-hook checks besides messages and conversations: invitations, friend requests and join requests; or those and all names, statuses, reactions and reasons."),
 		webhook(eventsPrefix+"webhook", &s.Events.URL, "URL of the webhook that receives the events of conversations."),
 		checked(Setting{
-			Name: eventsPrefix + "secret", Default: "none", Values: "whsec_ and the base64 of 24 to 64 random bytes",
-			Help: "The secret that signs events, as specified by Standard Webhooks. It is never shown.",
+			Name: SettingEventSecret, Default: "none", Values: "whsec_ and the base64 of 24 to 64 random bytes",
+			Help: "The secret that signs events, as specified by Standard Webhooks. If the app has a URL for events but no secret, one is generated, and shown once.",
 		}, &s.Events.Secret, CheckEventSecret),
 		checked(Setting{
 			Name: eventsPrefix + "types", Default: "all", Values: "event types, separated by spaces",

@@ -33,9 +33,11 @@ func IsFileDomain(texts map[string]string, name string) bool {
 
 const filesPrefix = "files."
 
+const settingFileSize = filesPrefix + "size"
+
 func (s *Settings) files() []setting {
 	size := number("", &s.Files.MaxBytes, limits{100 << 20, 1, 5 << 30}, "Maximum size of a file in bytes. Larger uploads are refused.")
-	size.Name = filesPrefix + "size"
+	size.Name = settingFileSize
 	ttl := duration("", &s.Files.LinkTTL, bounds{"1h", time.Minute, 7 * 24 * time.Hour}, "How long the links of begin_upload and get_file_links work.")
 	ttl.Name = filesPrefix + "links.ttl"
 	permanent := baseURL(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",

@@ -21,7 +21,7 @@ func toggle(name string, field *bool, help string) setting {
 		switch {
 		case auth.IsOn(text):
 			*field = true
-		case text == "off", text == "false", text == "0":
+		case isOff(text):
 			*field = false
 		default:
 			return fmt.Errorf("is %q, expected on or off", text)
@@ -29,6 +29,8 @@ func toggle(name string, field *bool, help string) setting {
 		return nil
 	}}
 }
+
+func isOff(text string) bool { return text == "off" || text == "false" || text == "0" }
 
 func number(name string, field *int, l limits, help string) setting {
 	values := fmt.Sprintf("%d to %d", l.least, l.most)

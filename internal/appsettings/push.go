@@ -18,13 +18,10 @@ type PushSettings struct {
 
 	PerUser      bool   // a session in the foreground suppresses notifications on all of its user's devices
 	Placeholders string // a JSON object with the text that a notification shows for each kind of attachment, such as "[Photo]"
-
-	VerifiedSender bool // if a user sets a notification's content, the notification's title is that user's name
 }
 
 const (
-	pushNotice         = "push.notice"
-	pushVerifiedSender = "push.verified_sender"
+	pushNotice = "push.notice"
 
 	// pushServices is the name of an internal setting. Its value lists the push services for which the app has
 	// credentials. The list is followed by versionMark and the version of those credentials. The value changes only
@@ -42,13 +39,11 @@ func (s *Settings) push() []setting {
 	clients.Name = "push.clients"
 	perUser := toggle("", &s.Push.PerUser, "A session in the foreground silences all of its user's devices. When off, it silences only its own device.")
 	perUser.Name = "push.per_user"
-	verified := toggle("", &s.Push.VerifiedSender, "If a user sets the content of a message's or a call's push notification, its title is the name in their profile, and the keys of push.notice win over theirs. When off, they can choose any title.")
-	verified.Name = pushVerifiedSender
 	placeholders := checked(Setting{
 		Name: "push.placeholders", Default: "none", Values: `a JSON object, such as {"image":"[Photo]","custom":"[Sticker]"}`,
 		Help: "What ${text} and ${preview} show for an image, audio, video, file, location or custom element. The default is the kind in brackets, and nothing for custom elements.",
 	}, &s.Push.Placeholders, checkPlaceholders)
-	return []setting{withdraw, clients, perUser, verified, placeholders, checked(Setting{
+	return []setting{withdraw, clients, perUser, placeholders, checked(Setting{
 		Name: pushNotice, Default: "none", Values: `a JSON object, such as {"alert":"You have a new message","badge":"Increment"}`,
 		Help: "The default push notification for offline members, used when a message has no push data of its own. ${convId}, ${fromClientId}, ${timestamp}, ${senderName}, ${groupName}, ${text} and ${preview} are replaced with the message's values, which the push services then see.",
 	}, &s.Push.Notice, checkNotice)}

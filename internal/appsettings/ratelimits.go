@@ -17,10 +17,7 @@ type RateLimit struct {
 	AddressSet, AppSet bool // whether the app has set each limit explicitly
 }
 
-const (
-	rateLimitAuto = "auto"
-	maxRateLimit  = 1 << 42
-)
+const maxRateLimit = 1 << 42
 
 // settings returns the two settings of l. The parameters address and app are the default limits per client address and
 // per app.
@@ -33,10 +30,10 @@ func (l *RateLimit) settings(name string, address, app int64, what string) []set
 }
 
 func hourly(name string, at *int64, set *bool, defaultLimit int64, help string) setting {
-	values := rateLimitAuto + ", or 0 to " + strconv.FormatInt(maxRateLimit, 10)
+	values := auto + ", or 0 to " + strconv.FormatInt(maxRateLimit, 10)
 	help += " 0: no limit. auto: " + strconv.FormatInt(defaultLimit, 10) + " if the app key is public, otherwise no limit."
-	return setting{Setting{name, rateLimitAuto, values, help}, func(text string) error {
-		if text == rateLimitAuto {
+	return setting{Setting{name, auto, values, help}, func(text string) error {
+		if text == auto {
 			*at, *set = defaultLimit, false
 			return nil
 		}

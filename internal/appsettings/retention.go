@@ -24,7 +24,7 @@ const SettingIdle = settingPrefix + "idle"
 const PendingSuffix = ".pending"
 
 func retentionGrace(at *time.Duration) setting {
-	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once. The request set_policy waits only if this is set.")
+	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once.")
 	s.Name = SettingRetentionGrace
 	return s
 }
@@ -45,14 +45,10 @@ func ParseRetention(text string) (time.Duration, error) {
 }
 
 func retention(at *time.Duration) setting {
-	const usual = "unchanged"
-	help := "Messages older than this are deleted, in all conversations without a retention of their own. unchanged: each conversation keeps its current retention, which is initially 180d, or forever if it was created through LeanMessage."
-	return setting{Setting{SettingRetention, usual, "a duration such as 90d or 12h, forever, unchanged", help}, func(text string) error {
+	const help = "Messages older than this are deleted, in all conversations without a retention of their own."
+	return setting{Setting{SettingRetention, "forever", "a duration such as 90d or 12h, or forever", help}, func(text string) error {
 		keep, err := ParseRetention(text)
-		switch {
-		case text == usual:
-			*at, err = -1, nil
-		case err == nil:
+		if err == nil {
 			*at = keep
 		}
 		return err

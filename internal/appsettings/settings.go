@@ -9,14 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/shard/state"
 )
 
 // Settings are an app's parsed settings. [Parse] creates them, and [List] gives the name and meaning of each.
 type Settings struct {
-	Invited   bool // users cannot join new basic (ordinary group) conversations unless they are added
-	KeyPublic bool // the app key is declared public (embedded in clients); [auth.KeyIsPublic] also checks other settings that imply a public key
+	Invited bool // users cannot join LeanCloud's basic (ordinary group) conversations unless they are added
 
 	RetentionGrace time.Duration // how long a shortening of the retention or of the idle limit can be undone
 
@@ -87,7 +85,7 @@ type TimeSettings struct {
 	MuteLife     time.Duration // maximum duration of a temporary mute
 	SessionToken time.Duration // lifetime of a session token
 	Idle         time.Duration // inactivity after which a conversation or chat room is deleted; 0: never
-	Retention    time.Duration // how long messages are kept; 0: forever; negative: each conversation keeps its own retention
+	Retention    time.Duration // how long messages are kept; 0: forever
 }
 
 // RateSettings limit a client's commands per minute. Zero means no limit.
@@ -117,17 +115,25 @@ type Setting struct {
 // settingPrefix is the prefix of the settings that concern only LeanMessage, the protocol of LeanCloud's SDKs.
 const settingPrefix = "leanmessage."
 
-// The name and the values of the setting that decides who can join new basic conversations. It applies in all
-// protocols.
+const settingSignLogin = settingPrefix + "sign.login"
+
+// The name and the values of the setting that decides who can join the basic conversations that have no join rule of
+// their own.
 const (
 	settingJoin = "conversation.join"
 	joinAnyone  = "anyone"
 	joinInvited = "invited"
 )
 
-// ByInvitation reports whether an app keeps users from joining new basic conversations on their own. It reads only one
-// setting, so it is cheaper than [Parse].
+// auto is the default of a setting whose value follows from the kind of app or data.
+const auto = "auto"
+
+// ByInvitation reports whether an app keeps users from joining LeanCloud's basic conversations on their own. It reads
+// only one setting, so it is cheaper than [Parse].
 func ByInvitation(texts map[string]string) bool { return texts[settingJoin] == joinInvited }
+
+// OpensGroups reports whether an app lets anyone join the native groups that have no join rule of their own.
+func OpensGroups(texts map[string]string) bool { return texts[settingJoin] == joinAnyone }
 
 // setting is a [Setting] with a parser that stores its value in a field of [Settings].
 type setting struct {
@@ -148,14 +154,17 @@ func List() []Setting {
 // secretSuffix ends the names of settings whose values are never shown.
 const secretSuffix = ".secret"
 
-// Redact returns the settings of an app without the values of secrets.
+// Shown returns the settings that an app has, as its owner may see them.
+func Shown(texts map[string]string) map[string]string { return Redact(inForce(texts)) }
+
+// Redact returns settings without the hidden ones, and without the values of secrets.
 func Redact(texts map[string]string) map[string]string {
 	shown := maps.Clone(texts)
 	for name := range shown {
 		if strings.HasSuffix(name, secretSuffix) {
 			shown[name] = "(set)"
 		}
-		if strings.HasSuffix(name, PendingSuffix) {
+		if _, isRetired := retired[name]; isRetired || name == settingDefaults || strings.HasSuffix(name, PendingSuffix) {
 			delete(shown, name)
 		}
 	}
@@ -174,18 +183,24 @@ func Parse(texts map[string]string) Settings { return parsedSettings.get(texts).
 
 func parseSettings(texts map[string]string) Settings {
 	var s Settings
-	for _, o := range s.all() {
+	parseInto(s.all(), inForce(texts))
+	s.Abuse.resolveDefaults(texts)
+	s.resolveRateLimits(texts)
+	return s
+}
+
+// parseInto gives each setting its value in texts, or else its default.
+func parseInto(settings []setting, texts map[string]string) {
+	for _, o := range settings {
 		_ = o.parse(o.Default) // a test checks that every default parses
 		if text, ok := texts[o.Name]; ok {
 			_ = o.parse(text) // a bad value leaves the default in place
 		}
 	}
-	s.resolveRateLimits(texts)
-	return s
 }
 
 // Check validates a change of settings, and returns all its errors joined. An empty value removes a setting, and is
-// valid for every name that does not end in [PendingSuffix].
+// valid for every name except the hidden ones that record an upgrade or a grace period.
 func Check(texts map[string]string) error {
 	known := map[string]setting{}
 	for _, o := range new(Settings).all() {
@@ -195,8 +210,11 @@ func Check(texts map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(texts)) {
 		text := texts[name]
 		o, ok := known[name]
+		_, isRetired := retired[name]
 		switch {
-		case text == "" && !strings.HasSuffix(name, PendingSuffix):
+		case text == "" && !strings.HasSuffix(name, PendingSuffix) && name != settingDefaults:
+		case isRetired:
+			errs = append(errs, checkRetired(name, text))
 		case !ok:
 			errs = append(errs, fmt.Errorf("unknown setting %q%s", name, suggestion(name, known)))
 		case strings.HasPrefix(name, SettingWords) && text != o.Default:
@@ -220,14 +238,16 @@ func suggestion(name string, known map[string]setting) string {
 
 // all lists the settings, sorted by name. Each one's parser writes to its field in s.
 func (s *Settings) all() []setting {
-	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), s.OIDC.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
+	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), s.OIDC.all(), []setting{joining(&s.Invited), upstream(&s.REST.Upstream), searchIndex()})
 	slices.SortFunc(list, func(a, b setting) int { return strings.Compare(a.Name, b.Name) })
 	return list
 }
 
 func (s *Settings) signatures() []setting {
+	login := toggle("sign.login", &s.Sign.Login, "Signing in needs a signature from the app's server or an account (error 4102 without one). When off, anyone who knows the app id can sign in as any of LeanCloud's users, and reaches LeanCloud's conversations only.")
+	login.Default = "on"
 	return []setting{
-		toggle("sign.login", &s.Sign.Login, "Signing in needs a signature from the app's server (error 4102 without one). When off, anyone who knows the app id can sign in as any user."),
+		login,
 		toggle("sign.conversation", &s.Sign.Conversation, "Creating or joining a conversation, and adding or removing members, need a signature (error 4302 without one)."),
 		toggle("sign.history", &s.Sign.History, "Reading history over REST with the app key needs a signature. When off, only the master key can read it."),
 		toggle("sign.blacklist", &s.Sign.Blacklist, "Blocking and unblocking need a signature (error 4546 without one)."),
@@ -242,7 +262,7 @@ func (s *Settings) features() []setting {
 		toggle("blacklist", &s.Allow.Blacklist, "Conversations can block users, and users can block conversations. When off, these commands get error 4544."),
 		toggle("edit", &s.Allow.Edit, "Senders can edit their messages. When off, they get error 4406."),
 		toggle("recall", &s.Allow.Recall, "Senders can recall their messages. When off, they get error 4407."),
-		toggle("enabled", &s.Allow.Enabled, "LeanMessage SDKs can sign in; when off, they get error 4100. They send no key, so turn on leanmessage.sign.login too if you can. REST is not affected. It is on in the app of \"quorate dev\"."),
+		toggle("enabled", &s.Allow.Enabled, "LeanMessage SDKs can sign in; when off, they get error 4100. They carry the app key, so from then on it signs no access token. REST is not affected."),
 		toggle("strict-ids", &s.Allow.StrictIDs, "User ids may contain only letters, digits, _ and -, and may not begin with a digit."),
 		toggle("private-queries", &s.Allow.PrivateQueries, "Users' queries find only their own conversations, chat rooms and services, and only members can list the members."),
 		origins("origins", &s.Allow.Origins, "Origins of the web pages that may open a WebSocket. Others get error 4110."),
@@ -292,20 +312,9 @@ func (s *Settings) rates() []setting {
 }
 
 func joining(invited *bool) setting {
-	const help = "Who can join new and imported basic conversations: anyone who knows the id, or only users whom a member adds. A client of the native protocol can override it when it creates a conversation. Imported conversations follow the current value until set_policy changes them."
-	return setting{Setting{settingJoin, joinAnyone, joinAnyone + ", " + joinInvited, help}, func(text string) error {
-		if text != joinAnyone && text != joinInvited {
-			return fmt.Errorf("is %q, expected %s or %s", text, joinAnyone, joinInvited)
-		}
-		*invited = text == joinInvited
-		return nil
-	}}
-}
-
-func keyPublic(at *bool) setting {
-	s := toggle("", at, "The app key is embedded in the app's clients, as at LeanCloud. It then cannot sign access tokens, and uploads, sign-ups and verification codes are rate limited. Any leanmessage.sign setting implies it.")
-	s.Name = auth.SettingKeyPublic
-	return s
+	const help = "Who can join a group that has no preset and no join rule of its own: only users whom a member adds, or anyone who knows its id. auto: native groups are by invitation, and LeanCloud's conversations are open, as they were there. New conversations store a closed rule. The others follow the current value until set_policy changes them."
+	values := []string{auto, joinInvited, joinAnyone}
+	return numbered(settingJoin, func(i int) { *invited = values[i] == joinInvited }, help, values...)
 }
 
 const settingUpstream = "leancloud.upstream"

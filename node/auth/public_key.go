@@ -12,23 +12,29 @@ import (
 // ErrPublicKey is returned, together with ErrRefused, for a token that was signed with an app key that is public (see
 // [KeyIsPublic]). The error's text may be shown to the client, because the signature proves that the client holds the
 // key.
-var ErrPublicKey = errors.New(`the app key is public (key.public or a leanmessage.sign setting is on) and signs no token: ` +
+var ErrPublicKey = errors.New(`the app key is public, because the app serves LeanCloud's SDKs, and signs no token: ` +
 	`use a signing key ("quorate app key new --signing") or the master key`)
 
 const (
-	// SettingKeyPublic is the setting that declares an app's key public.
+	// SettingKeyPublic is the hidden setting which records that an app's key is public.
 	SettingKeyPublic = "key.public"
+	// KeyOfDemo is the value of [SettingKeyPublic] in the app of "quorate dev", whose key stays on one machine.
+	KeyOfDemo = "demo"
 
-	// signSettings is the prefix of the settings that require signatures in the LeanMessage protocol. An app that turns
-	// on one of these settings ships its key inside its clients.
+	// SettingLeanMessage is the setting that lets LeanCloud's SDKs sign in.
+	SettingLeanMessage = "leanmessage.enabled"
+	// signSettings is the prefix of the settings that require signatures from those SDKs.
 	signSettings = "leanmessage.sign."
 )
 
-// KeyIsPublic reports whether an app with these settings ships its key to its users, as
-// LeanCloud apps do. A public key identifies the app and proves nothing about the caller.
+// KeyIsPublic reports whether an app with these settings ships its key to its users, as every app does that serves
+// LeanCloud's SDKs. A public key identifies the app and proves nothing about the caller.
 func KeyIsPublic(settings map[string]string) bool {
+	if stored := settings[SettingKeyPublic]; stored == KeyOfDemo || IsOn(stored) {
+		return stored != KeyOfDemo
+	}
 	for name, value := range settings {
-		if (name == SettingKeyPublic || strings.HasPrefix(name, signSettings)) && IsOn(value) {
+		if (name == SettingLeanMessage || strings.HasPrefix(name, signSettings)) && IsOn(value) {
 			return true
 		}
 	}

@@ -56,14 +56,6 @@ func GroupDefaults(texts map[string]string, preset state.Template) *state.Policy
 	return appsettings.GroupDefaults(texts, preset)
 }
 
-// Harden is [appsettings.Harden].
-func Harden(texts map[string]string) (changes []Hardening) {
-	return appsettings.Harden(texts)
-}
-
-// Hardening is [appsettings.Hardening].
-type Hardening = appsettings.Hardening
-
 // HookDownPass is [appsettings.HookDownPass].
 const HookDownPass = appsettings.HookDownPass
 

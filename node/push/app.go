@@ -28,9 +28,6 @@ type Settings struct {
 
 	PerUser      bool              // a session in the foreground suppresses notifications on all of its user's devices
 	Placeholders map[string]string // texts that replace "[image]" and the like in templates, by the kind of message element
-
-	// VerifiedSender forces the title to be the sender's name if the sender has set the notification's content.
-	VerifiedSender bool
 }
 
 // route redirects a device to the app's webhook if the app has a webhook, but has no credentials for the device's own

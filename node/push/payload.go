@@ -285,7 +285,7 @@ func (a *App) content(ctx context.Context, m subject, fromHook []byte) (*content
 	case !overrides:
 		return a.fromSender(ctx, m, c)
 	}
-	if o.Title+o.Description != "" && m.From != "" && a.settings.Load().VerifiedSender {
+	if o.Title+o.Description != "" && m.From != "" {
 		if o.Title, err = a.verifiedName(ctx, m.From); err != nil {
 			return nil, err
 		}

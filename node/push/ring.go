@@ -154,10 +154,7 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 			o.Title, o.Description = "", ""
 		}
 	}
-	if r.app.settings.Load().VerifiedSender {
-		o.Title, o.Channel = "", ""
-	}
-	o.Title = service.Shorten(cmp.Or(o.Title, name, string(call.Caller)), maxNameBytes)
+	o.Title, o.Channel = service.Shorten(cmp.Or(name, string(call.Caller)), maxNameBytes), ""
 	o.Description = service.Shorten(cmp.Or(o.Description, "Incoming call"), maxTextBytes)
 	summary, _ := json.Marshal(map[string]any{ // never fails
 		"id": call.ID, "conversation": call.Conversation, "caller": call.Caller, "title": o.Title, "video": call.Video, "deadline_millis": call.Deadline,

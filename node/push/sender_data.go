@@ -17,7 +17,7 @@ const keyPayload = "payload"
 
 // senderData restricts the push data (the notification's JSON payload) that a user has attached to a message.
 type senderData struct {
-	verified bool     // see [Settings.VerifiedSender]
+	verified bool     // the title is the sender's name, and the app's template decides how the notification is presented
 	template *content // only if verified is set: the notification that the app's template yields for the message, or nil
 }
 
@@ -26,9 +26,7 @@ func (a *App) fromSender(ctx context.Context, m subject, c *content) (_ *content
 	if m.From == "" {
 		return c, nil
 	}
-	if c.sender = (&senderData{verified: a.settings.Load().VerifiedSender}); !c.sender.verified {
-		return c, nil
-	}
+	c.sender = &senderData{verified: true}
 	if c.overrides.Title, err = a.verifiedName(ctx, m.From); err != nil {
 		return nil, err
 	}

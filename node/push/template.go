@@ -48,7 +48,7 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 	}
 	text := service.Shorten(o.Description, maxTextBytes)
 	shown := Overrides{Title: service.Shorten(o.Title, maxNameBytes), Description: text, Data: o.Data, Sound: o.Sound}
-	if m.From == "" || !s.VerifiedSender {
+	if m.From == "" {
 		shown.Channel = o.Channel
 	}
 	if preview || strings.Contains(template, varText) {

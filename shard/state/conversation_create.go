@@ -127,6 +127,9 @@ func (c *CreateConversation) insert(t *txn, old *conversation, policy Policy, us
 	if r.Refusal != kernel.None {
 		return r
 	}
+	if !c.More.ownsRetention() {
+		policy = policy.withoutPresetRetention(t)
+	}
 	conv := &conversation{scope: s, info: Info{
 		Policy: policy, Name: c.Name, Creator: c.creator(h.Actor), Created: t.Stamp, Updated: t.Stamp, Unique: c.Unique,
 		Properties: sortedProperties(c.Properties),

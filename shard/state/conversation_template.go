@@ -116,10 +116,15 @@ func (c *CreateConversation) initialRole(conv *conversation, user wire.UserID) R
 	}
 }
 
+// ownsRetention reports whether the new conversation has a retention of its own, rather than the app's. n may be nil.
+func (n *Founding) ownsRetention() bool {
+	return n != nil && (n.Change.RetentionMillis != nil || n.Defaults != nil && n.Defaults.RetentionMillis != nil || n.Template == TemplateLive)
+}
+
 // setUp initializes the directory entry, the retention flag and the chat list updates of a new conversation.
 func (n *Founding) setUp(t *txn, conv *conversation) {
 	conv.updateDirectory(t, false)
-	if n.Change.RetentionMillis != nil || n.Defaults != nil && n.Defaults.RetentionMillis != nil || n.Template == TemplateLive {
+	if n.ownsRetention() {
 		conv.head.flags |= headRetains
 	}
 	if conv.info.Policy.Members {

@@ -170,7 +170,7 @@ func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 		t.addConversation(conv)
 	}
 	conv.head.clearTombstone()
-	conv.info = Info{Policy: TemplatePair.policy(), Created: t.Stamp, Updated: t.Stamp}
+	conv.info = Info{Policy: TemplatePair.policy().withoutPresetRetention(t), Created: t.Stamp, Updated: t.Stamp}
 	if c.RecallMillis != nil {
 		conv.info.Policy.Charter.RecallMillis = *c.RecallMillis
 	}

@@ -35,6 +35,10 @@ func (p Policy) withRules(r Rules) Policy {
 	return p
 }
 
+// HasLeanCloudRules reports whether a basic conversation or a room was created or imported through LeanCloud's
+// protocols.
+func (p *Policy) HasLeanCloudRules() bool { return p.creatorOwns() }
+
 // creatorOwns reports whether the creator is the owner whenever they are a member, even after rejoining. This holds
 // in basic conversations and rooms, under all rules except [RulesPreset].
 func (p *Policy) creatorOwns() bool { return !p.Ranked || p.OwnerStays }

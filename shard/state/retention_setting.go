@@ -6,8 +6,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// defaultRetentionMillis is how long a conversation keeps messages by default: half a year.
+// defaultRetentionMillis is the retention of the presets. Only the replay of entries from before [keepForeverLevel]
+// stores it. Each shard's leader replaces it with the app's retention.
 const defaultRetentionMillis = 180 * dayMillis
+
+// keepForeverLevel is the format level from which a new conversation keeps its messages until the app says otherwise.
+const keepForeverLevel = 24
+
+// withoutPresetRetention returns the policy of a new conversation that has no retention of its own.
+func (p Policy) withoutPresetRetention(t *txn) Policy {
+	if t.AtLevel(keepForeverLevel) && p.RetentionMillis == defaultRetentionMillis {
+		p.RetentionMillis = 0
+	}
+	return p
+}
 
 // Retain sets how long a conversation keeps its messages, including existing ones. Only the app is allowed to issue
 // this command.
@@ -75,7 +87,7 @@ func scheduleRetention(t *txn, c *conversation) {
 }
 
 // clearRetentionTimer deletes the timer of a retention that is about to be replaced. Leaving the old timer would be
-// harmless, but its row would stay until the timer is due, by default for up to half a year.
+// harmless, but its row would stay until the timer is due.
 //
 // The timer is looked up by its due time, which is computed from the oldest message. If a [Trim] has deleted messages
 // since the timer was set, the oldest message is a different one. The timer is then not found, and stays.

@@ -57,9 +57,17 @@ func (h *AppSettings) get(rw http.ResponseWriter, r *http.Request) {
 
 func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
 	awaitSinks := h.effects.AwaitNewSinks(callerID(r))
-	if settings, shortened, ok := h.plan(rw, r); ok && proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: settings}) {
+	settings, shortened, ok := h.plan(rw, r)
+	if !ok {
+		return
+	}
+	implied := appsettings.Implied(callerApp(h.meta.Table(), r).Settings, settings)
+	maps.Copy(settings, implied)
+	if proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: settings}) {
 		awaitSinks(r.Context())
-		h.respond(rw, r, settings, shortened)
+		info := h.describe(r, settings, shortened)
+		info.EventSecret = implied[appsettings.SettingEventSecret]
+		httpjson.Write(rw, http.StatusOK, info)
 	}
 }
 
@@ -68,15 +76,15 @@ func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
 // change.
 func (h *AppSettings) preview(rw http.ResponseWriter, r *http.Request) {
 	if settings, shortened, ok := h.plan(rw, r); ok {
-		h.respond(rw, r, settings, shortened)
+		httpjson.Write(rw, http.StatusOK, h.describe(r, settings, shortened))
 	}
 }
 
-func (h *AppSettings) respond(rw http.ResponseWriter, r *http.Request, changed map[string]string, shortened []adminapi.Shortening) {
+func (h *AppSettings) describe(r *http.Request, changed map[string]string, shortened []adminapi.Shortening) adminapi.AppInfo {
 	app := callerApp(h.meta.Table(), r)
 	info := h.apps.describe(r, app)
 	info.Shortened, info.Warning = shortened, h.providerWarning(r.Context(), app, changed)
-	httpjson.Write(rw, http.StatusOK, info)
+	return info
 }
 
 // providerWarning checks the identity provider that an app has after a change to its settings. A fault does not refuse
@@ -124,11 +132,10 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
 	defer cancel()
-	if change.Settings[appsettings.SettingRetention]+change.Settings[appsettings.SettingIdle] != "" {
-		if err := h.meta.Refresh(ctx); err != nil { // compared with a stale current limit, a new limit that is really shorter might look longer
-			httpjson.Error(rw, http.StatusServiceUnavailable, err)
-			return nil, nil, false
-		}
+	// With stale settings, a shorter limit might look longer, and a generated secret might replace the app's own.
+	if err := h.meta.Refresh(ctx); err != nil {
+		httpjson.Error(rw, http.StatusServiceUnavailable, err)
+		return nil, nil, false
 	}
 	now := h.wall()
 	settings, changes := retention.Plan(callerApp(h.meta.Table(), r).Settings, change.Settings, now, change.Now)

@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/url"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -39,7 +41,7 @@ func NewApps(meta *cluster.Meta, apps frontend.Apps, operator func() wire.AppID,
 }
 
 func (h *Apps) describe(r *http.Request, app cluster.App) adminapi.AppInfo {
-	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: redactedSettings(r, app.Settings), Operator: app.ID == h.operator()}
+	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: redactedSettings(r, app.Settings), Operator: app.ID == h.operator(), PublicKey: auth.KeyIsPublic(app.Settings)}
 	if info.Settings == nil {
 		info.Settings = map[string]string{}
 	}
@@ -112,7 +114,7 @@ func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusInternalServerError, err)
 		return
 	}
-	app.Settings = request.Settings
+	app.Settings = appsettings.ForNewApp(request.Settings)
 	if status, err := h.keepCredentials(r.Context(), &request, &app); err != nil {
 		httpjson.Error(rw, status, err)
 		return
@@ -123,11 +125,14 @@ func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
 	info := h.describe(r, app)
 	info.Warning = warning
 	info.Key, info.MasterKey = string(app.Key), string(app.MasterKey)
+	if appsettings.NeedsEventSecret(request.Settings) {
+		info.EventSecret = app.Settings[appsettings.SettingEventSecret]
+	}
 	httpjson.Write(rw, http.StatusOK, info)
 }
 
-// keepCredentials gives a migrated app the id and the keys that it had before, if the request names them. On failure,
-// it returns the HTTP status for the error.
+// keepCredentials gives an app the id and the keys that it had at LeanCloud, if the request names them, and marks it as
+// moved. On failure, it returns the HTTP status for the error.
 func (h *Apps) keepCredentials(ctx context.Context, request *adminapi.NewApp, app *cluster.App) (status int, err error) {
 	if request.ID == "" && request.Key == "" && request.MasterKey == "" {
 		return 0, nil
@@ -143,6 +148,7 @@ func (h *Apps) keepCredentials(ctx context.Context, request *adminapi.NewApp, ap
 		return http.StatusConflict, fmt.Errorf("app %s already exists", request.ID)
 	}
 	app.ID, app.Key, app.MasterKey = request.ID, cluster.Secret(request.Key), cluster.Secret(request.MasterKey)
+	maps.Copy(app.Settings, appsettings.MarkMoved())
 	return 0, nil
 }
 
@@ -169,7 +175,7 @@ func explainSettings(rw http.ResponseWriter, _ *http.Request) {
 // redactedSettings returns an app's settings without secrets. A read-only key sees only the scheme and host of a URL,
 // because the rest of a URL often holds an access token.
 func redactedSettings(r *http.Request, settings map[string]string) map[string]string {
-	shown := appsettings.Redact(settings)
+	shown := appsettings.Shown(settings)
 	if !audit.ActorOf(r.Context()).ReadOnly {
 		return shown
 	}

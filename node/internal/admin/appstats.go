@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
@@ -34,13 +33,11 @@ type AppStats struct {
 	queries query.Client
 	shards  Querier
 	wall    clock.Wall
-	support func(context.Context) importedchats.Support
 }
 
-// NewAppStats returns the handler. The function support reports how many nodes are unreachable, and how many are too
-// old to restrict who joins an imported conversation.
-func NewAppStats(queries query.Client, shards Querier, wall clock.Wall, support func(context.Context) importedchats.Support) *AppStats {
-	return &AppStats{queries: queries, shards: shards, wall: wall, support: support}
+// NewAppStats returns the handler.
+func NewAppStats(queries query.Client, shards Querier, wall clock.Wall) *AppStats {
+	return &AppStats{queries: queries, shards: shards, wall: wall}
 }
 
 // get reports the daily statistics. It counts messages only if the query parameter "messages" is true, because counting

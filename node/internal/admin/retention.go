@@ -99,7 +99,7 @@ func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Ret
 	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}
 	query.ChatsFollow = retention.ChatsFollowAccounts(h.table())
 	if record, ok := h.table().App(app); ok {
-		query.Inherited = retention.Inherited(record.Settings, now)
+		query.Inherited = new(retention.Inherited(record.Settings, now))
 	}
 	answer, err := h.shards.AskSlot(ctx, route.Query{App: app, Slot: wire.SlotOf(app, string(c.Conversation))}, expiryRequest(query))
 	if err != nil || answer.Expiry == nil || answer.Expiry.Grace == nil {

@@ -28,7 +28,7 @@ func (m *Manager) authenticateAtProvider(ctx context.Context, app cluster.App, t
 		}
 	}
 	switch {
-	case err == nil && m.expired(&app, &id), refused && refusal.Expired && appsettings.ParseDeviceSettings(app.Settings).Expire:
+	case err == nil && m.expired(&id), refused && refusal.Expired:
 		return app, id, errTokenExpired
 	case err == nil:
 		return app, id, nil

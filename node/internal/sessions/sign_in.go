@@ -97,7 +97,7 @@ func (m *Manager) authenticate(ctx context.Context, name wire.AppID, token strin
 		id, err = auth.Verify(appID, keys, token, m.opts.Wall())
 		return err
 	})
-	if err == nil && m.expired(&app, &id) || errors.Is(err, auth.ErrExpired) && appsettings.ParseDeviceSettings(app.Settings).Expire {
+	if err == nil && m.expired(&id) || errors.Is(err, auth.ErrExpired) {
 		return app, id, errTokenExpired
 	}
 	if err == nil {

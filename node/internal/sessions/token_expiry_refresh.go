@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
@@ -57,7 +56,7 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 }
 
 // watchToken closes a session now if the key that signed the session's token has been revoked. It also schedules the
-// session to close when the token or operator key expires, if that expiry is enforced.
+// session to close when the token or operator key expires.
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
 	m.checkSigningKey(table, s) // the key may have been revoked before the session was registered
@@ -67,29 +66,17 @@ func (m *Manager) watchToken(s *session.Session) {
 		}
 		return
 	}
-	if deviceSettings(table, id.App).Expire {
-		s.CloseAfter(id.Expires.Sub(m.opts.Wall()), transport.CloseUnauthenticated, errTokenExpired)
-	} else {
-		s.CancelClose()
-	}
+	s.CloseAfter(id.Expires.Sub(m.opts.Wall()), transport.CloseUnauthenticated, errTokenExpired)
 }
 
-// expired reports whether a token has expired and the app is configured to end sessions when their tokens expire.
-func (m *Manager) expired(app *cluster.App, id *auth.Identity) bool {
-	return !m.opts.Wall().Before(id.Expires) && appsettings.ParseDeviceSettings(app.Settings).Expire
-}
+// expired reports whether a token has expired.
+func (m *Manager) expired(id *auth.Identity) bool { return !m.opts.Wall().Before(id.Expires) }
 
-// refreshDeadline returns the Unix time in milliseconds by which the client must refresh its token. If the app ends
-// sessions when their access tokens expire, the deadline is the access token's expiry. Otherwise it is the expiry of
-// the session token, which the node issues for reconnecting. The result is 0 until all nodes support the refresh_token
-// request.
+// refreshDeadline returns the Unix time in milliseconds by which the client must refresh its token. The result is 0
+// until all nodes support the refresh_token request.
 func (m *Manager) refreshDeadline(id *auth.Identity) int64 {
-	switch table := m.opts.Table(); {
-	case !cluster.KnowsRules(table):
+	if !cluster.KnowsRules(m.opts.Table()) {
 		return 0
-	case deviceSettings(table, id.App).Expire:
-		return id.Expires.UnixMilli()
-	default:
-		return id.Issued.Add(auth.MaxLife).UnixMilli()
 	}
+	return id.Expires.UnixMilli()
 }

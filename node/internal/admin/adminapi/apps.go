@@ -22,6 +22,9 @@ type AppInfo struct {
 	State     string            `json:"state,omitempty" help:"deleting or restoring, for an app that is out of service"`
 	Warning   string            `json:"warning,omitempty" help:"the request succeeded, but relies on a permission that is only temporary"`
 	Shortened []Shortening      `json:"shortened,omitempty" schema:"RetentionShortening" help:"the retention limits that the request shortens, after a grace period. For a GET, those whose grace period has not ended"`
+
+	PublicKey   bool   `json:"public_key,omitempty" help:"it serves LeanCloud's SDKs, which carry its key, so that key signs no token"`
+	EventSecret string `json:"event_secret,omitempty" help:"the secret that signs its events; only in the response to the request that generated it"`
 }
 
 // Apps is a page of apps.

@@ -14,7 +14,6 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/listeners/acme"
 	"github.com/quorate/quorate/node/internal/router/peer"
-	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
@@ -25,8 +24,6 @@ type Doctor struct {
 	// Survey checks which process responds at each address that the nodes advertise. It is nil in a simulation, which
 	// has no sockets.
 	Survey *Survey
-	// Shards queries the shards. It must be set before Examine is called.
-	Shards query.Client
 	// CheckProvider says what is wrong with an app's identity provider. It may be nil.
 	CheckProvider func(context.Context, *cluster.App) error
 
@@ -46,14 +43,11 @@ func New(self wire.NodeID, status func(context.Context) adminapi.Status, table f
 func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	nodes := peer.MembersAndEdges(d.table())
 	responders := d.Survey.start(ctx, nodes)
-	imports := make(chan []adminapi.Finding, 1)
-	go func(ctx context.Context) { imports <- d.importFindings(ctx, d.table().Apps()) }(ctx)
 	providers := make(chan []adminapi.Finding, 1)
 	go func(ctx context.Context) { providers <- d.providerFindings(ctx, d.table().Apps()) }(ctx)
 	statusCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
-	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
-	e.found = append(e.found, openFindings(d.table().Apps())...)
+	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall()}
 	e.checkRetention(d.table().Apps())
 	e.checkEdges(d.table())
 	e.checkCARotation(d.table())
@@ -80,8 +74,6 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	e.checkResponders(nodes, responders())
 	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
 	e.checkIDURLs(d.table().Apps())
-	e.checkImportedJoins(d.table().Apps())
-	e.found = append(e.found, <-imports...)
 	e.found = append(e.found, <-providers...)
 	return e.report()
 }

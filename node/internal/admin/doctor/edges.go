@@ -24,7 +24,7 @@ func (e *examination) checkEdges(table *cluster.Table) {
 	e.checkEdgeKeys(table)
 	e.checkEdgeDomains(table)
 	for _, app := range table.Apps() {
-		if s := appsettings.Parse(app.Settings); servesSDKs(&s) && s.Files.URL == "" && s.Files.Domains == "" {
+		if s := appsettings.Parse(app.Settings); appsettings.Moved(app.Settings) && s.Files.URL == "" && s.Files.Domains == "" {
 			e.warn("apps", "", fmt.Sprintf("in app %s, a file's URL keeps the address at which it was uploaded, and breaks when that edge is gone", app.ID),
 				`run "quorate app set files.url=URL" with a name that leads to all edges`)
 		}

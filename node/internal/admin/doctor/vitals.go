@@ -50,7 +50,7 @@ type Vitals struct {
 	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps with files on this node that can be downloaded by id alone
 	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files could not all be checked in time
 
-	ClosesImported bool `json:"closes_imported,omitempty"` // it applies conversation.join to imported conversations; from release 0.6.0
+	ClosesImported bool `json:"closes_imported,omitempty"` // always true; the doctor of a 0.6.0 peer warns without it
 
 	skew time.Duration // a lower bound on how far its clock differs from that of the node that runs the doctor
 }

@@ -148,7 +148,6 @@ func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.Push
 	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // the setting is empty, or was checked when it was set
 	return app.Outlets(&push.Settings{
 		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, Placeholders: placeholders,
-		VerifiedSender: s.VerifiedSender,
 	})
 }
 

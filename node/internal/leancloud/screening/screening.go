@@ -57,7 +57,7 @@ func Judge(ctx context.Context, c query.Client, app wire.AppID, settings map[str
 	return all, err
 }
 
-// Restrictions returns, as NAME=VALUE, an app's settings that keep users out of conversations and are off by default.
+// Restrictions returns, as NAME=VALUE, an app's settings that keep users out of conversations.
 func Restrictions(settings map[string]string) (set []string) {
 	s := appsettings.Parse(settings)
 	for setting, on := range map[string]bool{

@@ -55,8 +55,8 @@ type Log interface {
 	// The callback done is called once, from any goroutine, and must not block. A refusal is reported in the result. An
 	// error is a *wire.Error, and means that the outcome is unknown, unless its code guarantees that nothing was done.
 	Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
-	// Change is the blocking form of Submit. Unlike Submit, it also enforces the app settings that need a query, such
-	// as conversation.adders.
+	// Change is the blocking form of Submit. Unlike Submit, it also enforces the rules that need a query, such as
+	// that nobody adds a user who has blocked them.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 	// Unique finds or creates the conversation with exactly the given members, who include the actor. The command must
 	// have no id.

@@ -27,6 +27,9 @@ func handleCreateConversation(c *call) {
 		return
 	}
 	applyDefaults(r, app.Settings)
+	if cluster.KnowsChats(c.Table()) {
+		storeOpenChoice(r)
+	}
 	if r.GetUnique() {
 		inSteps(createUnique)(c)
 		return
@@ -58,10 +61,22 @@ func applyDefaults(r *pb.CreateConversation, settings map[string]string) {
 			r.Policy.RecallSeconds = new(uint32(*window / 1000))
 		}
 	}
-	basic := r.GetKind() == pb.Kind_KIND_BASIC || r.GetKind() == pb.Kind_KIND_UNSPECIFIED
-	if basic && r.GetPreset() == 0 && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && appsettings.ByInvitation(settings) {
+	if isPlainGroup(r) && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && !appsettings.OpensGroups(settings) {
 		r.Join = pb.Join_JOIN_INVITED
 	}
+}
+
+// storeOpenChoice gives a group that its creator has opened a policy. Without one, it could not be told from a group
+// that is open only because nobody chose, and those are closed: see package joinrule.
+func storeOpenChoice(r *pb.CreateConversation) {
+	if isPlainGroup(r) && r.GetJoin() == pb.Join_JOIN_ANYONE && !r.GetUnique() {
+		r.Policy = cmp.Or(r.Policy, &pb.Policy{})
+	}
+}
+
+// isPlainGroup reports whether a request creates a basic conversation without a preset.
+func isPlainGroup(r *pb.CreateConversation) bool {
+	return r.GetPreset() == 0 && (r.GetKind() == pb.Kind_KIND_BASIC || r.GetKind() == pb.Kind_KIND_UNSPECIFIED)
 }
 
 func createConversation(c *call) kernel.Command {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -109,10 +109,9 @@ func readConversation(from *call, st *state.State, r state.Reader, memberLimit i
 	return out, nil
 }
 
-// withJoinSetting adjusts the join policy that is shown for an imported conversation. The app setting conversation.join
-// can stop users from joining such a conversation, without changing the conversation's stored policy.
+// withJoinSetting adjusts the join policy that is shown for a conversation that [joinrule.Closes].
 func (c *call) withJoinSetting(conv *state.Conversation) *state.Conversation {
-	if c.shardTable != nil && importedchats.FollowsSetting(&conv.Info) && importedchats.ClosedIn(c.shardTable, c.caller.App) {
+	if c.shardTable != nil && joinrule.Closes(c.shardTable, c.caller.App, &conv.Info) {
 		conv.Policy.Join = state.WhoApp
 	}
 	return conv

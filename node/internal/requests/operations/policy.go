@@ -3,7 +3,6 @@ package operations
 import (
 	"cmp"
 
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -13,12 +12,7 @@ import (
 func setPolicy(c *call) kernel.Command {
 	r := c.req.GetSetPolicy()
 	command := &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: c.PolicyChange(r.GetPolicy())}
-	if command.Change.RetentionMillis == nil {
-		return command
-	}
-	// A change that shortens the retention can be delayed by a grace period, in which the change can be undone.
-	// Released clients expect the change at once, so the grace period applies only if the app has set one explicitly.
-	if app, ok := c.Table().App(c.caller.App); ok && app.Settings[appsettings.SettingRetentionGrace] != "" {
+	if command.Change.RetentionMillis != nil {
 		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
 	}
 	return command

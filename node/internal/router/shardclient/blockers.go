@@ -8,7 +8,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/scatter"
 	"github.com/quorate/quorate/node/chat"
-	"github.com/quorate/quorate/node/internal/meta/apps"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -43,9 +42,9 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 	return r
 }
 
-// SkipBlockers applies the setting conversation.adders, which can forbid adding a user who has blocked the actor. The
-// actor is the user who sends the command. SkipBlockers returns a command without such users, and does not modify the
-// original. The skipped users are reported like users who have blocked the conversation.
+// SkipBlockers keeps the actor, who sends the command, from adding users who have blocked them. It returns a command
+// without such users, and does not modify the original. The skipped users are reported like users who have blocked the
+// conversation.
 //
 // The whole command is refused in two cases:
 //
@@ -57,7 +56,7 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 // users, possibly on other shards. SkipBlockers honors every block that was acknowledged before the call.
 func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	s, added := Screened{Command: command}, addedBy(command)
-	if len(added) == 0 || actor == "" || !apps.ChatSettings(c.opts.Table(), app).BlocksStopAdds || !cluster.KnowsChats(c.opts.Table()) {
+	if len(added) == 0 || actor == "" || !cluster.KnowsChats(c.opts.Table()) {
 		return s, nil
 	}
 	others := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(added))), func(u wire.UserID) bool { return u == actor })

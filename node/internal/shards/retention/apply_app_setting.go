@@ -56,7 +56,7 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 		previous := scans
 		scans, delay = map[scanKey]scan{}, pollInterval // drop the scans for settings and shards that no longer exist
 		for _, app := range j.table().Apps() {
-			if app.Settings[appsettings.SettingRetention] == "" || !cluster.KnowsLife(j.table()) {
+			if !cluster.KnowsLife(j.table()) {
 				continue
 			}
 			want := targetOf(app.Settings, j.trusted)
@@ -92,26 +92,24 @@ func (j *Jobs) continueScan(ctx context.Context, r *replicas.Replica, key scanKe
 
 // target is the retention that an app's conversations should have now.
 type target struct {
-	keep         time.Duration // 0 means forever; a negative value leaves each conversation unchanged
+	keep         time.Duration // 0 means forever
 	onlyLengthen bool          // change only the conversations whose retention would get longer
 }
 
 // isDue reports whether the next scan should start, given when the last one ended.
 func (t target) isDue(lastScan time.Time) bool {
-	return t.keep >= 0 && time.Since(lastScan) >= min(maxScanInterval, cmp.Or(t.keep/10, maxScanInterval))
+	return time.Since(lastScan) >= min(maxScanInterval, cmp.Or(t.keep/10, maxScanInterval))
 }
 
 func targetOf(settings map[string]string, trusted clock.Trusted) target {
 	now, ok := trusted()
-	keep := inForce(settings, appsettings.SettingRetention, now)
-	// A new value goes through a grace period before it takes effect. In two cases there is no safe value to apply
-	// during that period: the app had no previous setting, or the cluster's time is in doubt. In those cases, apply the
-	// new value only where it lengthens a conversation's retention. If such a conversation had to wait, it would delete
-	// messages that the new value keeps.
-	if keep < 0 || !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
+	// While the cluster's time is in doubt, nobody can tell whether a grace period has ended. The new value then applies
+	// only where it lengthens a conversation's retention. If such a conversation had to wait, it would delete messages
+	// that the new value keeps.
+	if !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
 		return target{keep: limitOf(settings, appsettings.SettingRetention), onlyLengthen: true}
 	}
-	return target{keep: keep}
+	return target{keep: inForce(settings, appsettings.SettingRetention, now)}
 }
 
 // setRetention scans the next page of an app's conversations, and updates those whose retention differs from the

@@ -39,7 +39,7 @@ const day = 24 * time.Hour
 func (c Change) previousValue() string {
 	switch {
 	case c.Previous < 0:
-		return "unchanged"
+		return "its former value"
 	case c.Setting == appsettings.SettingIdle, c.Previous%day != 0:
 		return c.Previous.String()
 	case c.Previous == 0:

@@ -11,7 +11,7 @@ import (
 
 // Change is a shortening of one of an app's limits: how long messages are kept, or how long a conversation is allowed
 // to be idle. The change takes effect after a grace period, during which it can be undone. A limit of 0 means forever.
-// A negative limit leaves each conversation's retention unchanged.
+// A negative Previous is unknown.
 type Change struct {
 	Setting        string
 	Keep, Previous time.Duration // the new limit and the old one
@@ -38,7 +38,7 @@ func limitOf(settings map[string]string, name string) time.Duration {
 func pending(settings map[string]string, name string, now time.Time) (Change, bool) {
 	c, millis := Change{Setting: name}, int64(0)
 	_, err := fmt.Sscanf(settings[name+appsettings.PendingSuffix], pendingFormat, &c.Keep, &c.Previous, &millis)
-	c.Effective = time.UnixMilli(millis)
+	c.Previous, c.Effective = max(c.Previous, 0), time.UnixMilli(millis) // up to format level 23, an app without a retention stored -1
 	return c, err == nil && now.Before(c.Effective) && c.Keep == limitOf(settings, name)
 }
 
@@ -65,12 +65,9 @@ func Restart(settings map[string]string, saved, now time.Time) map[string]string
 	return next
 }
 
-// Inherited returns the retention in milliseconds that an app gives its conversations, or nil if it gives none.
-func Inherited(settings map[string]string, now time.Time) *int64 {
-	if keep := inForce(settings, appsettings.SettingRetention, now); keep >= 0 {
-		return new(keep.Milliseconds())
-	}
-	return nil
+// Inherited returns the retention in milliseconds that an app gives its conversations.
+func Inherited(settings map[string]string, now time.Time) int64 {
+	return inForce(settings, appsettings.SettingRetention, now).Milliseconds()
 }
 
 // inForce returns the limit that applies at a time.

@@ -9,19 +9,18 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Screen checks a command against the two app settings that need a query. The setting conversation.join can close
-// imported conversations to uninvited users. The setting conversation.adders is described at [Client.SkipBlockers].
-// Screen does not modify the original command.
+// Screen checks a command against the two rules that need a query: those of [joinrule.Closes] and of
+// [Client.SkipBlockers]. It does not modify the original command.
 func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
-	if usesStoredJoinRule(actor, command) && importedchats.ClosedIn(c.opts.Table(), app) {
-		return c.keepImportedClosed(ctx, kernel.Header{App: app, Actor: actor}, command)
+	if usesStoredJoinRule(actor, command) && joinrule.MayClose(c.opts.Table(), app) {
+		return c.keepClosed(ctx, kernel.Header{App: app, Actor: actor}, command)
 	}
 	return c.SkipBlockers(ctx, app, actor, command)
 }
@@ -42,19 +41,19 @@ func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 	}
 }
 
-// keepImportedClosed enforces invitation-only joins for imported conversations that have no explicit join rule, and
-// therefore use the app's setting.
+// keepClosed enforces invitation-only joins for the conversations that have no explicit join rule, and that the app's
+// setting closes.
 //
-// A join is proposed only if the conversation exists and has an explicit join rule, because that state cannot change
+// A join is proposed only if the conversation exists and is not closed in this way, because that state cannot change
 // before the command is applied. Any other join might race with a change: an import might create or restore a missing
-// conversation, or a member of an imported conversation might be removed. So the result of those joins is decided here,
+// conversation, or a member might be removed. So the result of those joins is decided here,
 // without a proposal.
-func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
+func (c *Client) keepClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
 	id := wire.ConversationID(command.Subject().Root)
 	info, refusal, err := c.readInfo(ctx, h.App, id)
-	if refusal != kernel.None || importedchats.FollowsSetting(info) {
+	if refusal != kernel.None || joinrule.Closes(c.opts.Table(), h.App, info) {
 		if err = c.awaitEarlierCommands(ctx, h, id); err == nil {
 			info, refusal, err = c.readInfo(ctx, h.App, id)
 		}
@@ -62,7 +61,7 @@ func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, comman
 	switch set, setsPolicy := command.(*state.SetPolicy); {
 	case err != nil, refusal != kernel.None:
 		return Screened{decided: &kernel.Result{Refusal: refusal}}, err
-	case !importedchats.FollowsSetting(info), setsPolicy && info.Unique:
+	case !joinrule.Closes(c.opts.Table(), h.App, info), setsPolicy && info.Unique:
 		return Screened{Command: command}, nil
 	case setsPolicy:
 		closed := *set

@@ -1,4 +1,4 @@
-package importedchats
+package joinrule
 
 import (
 	"context"
@@ -41,10 +41,11 @@ func (r *Request) Valid(app wire.AppID) bool {
 	return max(len(r.After), len(r.AfterUser)) <= math.MaxUint8 && r.Slot == wire.SlotOf(app, string(r.After))
 }
 
-// Page describes some imported basic conversations. It may be empty although more follow.
+// Page describes some groups. It may be empty although more follow.
 type Page struct {
-	Following int                   `json:"following"`      // see [FollowsSetting]
-	Open      []wire.ConversationID `json:"open,omitempty"` // their own policy admits anyone
+	Following int                   `json:"following"`         // the imported conversations that follow conversation.join
+	Open      []wire.ConversationID `json:"open,omitempty"`    // their own policy admits anyone
+	Unruled   []wire.ConversationID `json:"unruled,omitempty"` // the native groups that follow conversation.join
 	Added     []Member              `json:"added,omitempty"`
 	Next      *Request              `json:"next,omitempty"` // nil after the last page
 }
@@ -106,10 +107,13 @@ func (s *scan) visit(c *state.Conversation) {
 	}
 	s.rows++
 	s.at = Request{Members: s.at.Members, Slot: slot, After: c.ID, Unread: s.at.Members && isImportedBasic(&c.Info)}
-	if FollowsSetting(&c.Info) {
-		s.page.Following++
-	} else if isImportedBasic(&c.Info) && c.Policy.Join == state.WhoAnyone {
+	switch follows := followsSetting(&c.Info); {
+	case !follows && isOpenGroup(&c.Info):
 		s.page.Open = append(s.page.Open, c.ID)
+	case follows && !c.Policy.HasLeanCloudRules():
+		s.page.Unruled = append(s.page.Unruled, c.ID)
+	case follows && isImportedBasic(&c.Info):
+		s.page.Following++
 	}
 }
 

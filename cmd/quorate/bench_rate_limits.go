@@ -1,0 +1,40 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node"
+)
+
+// liftRateLimits turns off the rate limits that the app has not set itself, because a benchmark's few users send far
+// more than people do. The function restore brings them back.
+func (p profile) liftRateLimits(ctx context.Context) (restore func() error, _ error) {
+	var app node.AppInfo
+	if err := p.admin(ctx, http.MethodGet, "/v1/app", &app); err != nil {
+		return nil, err
+	}
+	change := appsettings.NoRateLimits()
+	maps.DeleteFunc(change, func(name, _ string) bool { return app.Settings[name] != "" })
+	apply := func(ctx context.Context) error {
+		if len(change) == 0 {
+			return nil
+		}
+		return p.requestWithRetry(ctx, nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: change}}, new(node.AppInfo))
+	}
+	if err := apply(ctx); err != nil {
+		return nil, fmt.Errorf("turn off the app's rate limits: %w", err)
+	}
+	return func() error {
+		for name := range change {
+			change[name] = ""
+		}
+		if err := apply(context.WithoutCancel(ctx)); err != nil {
+			return fmt.Errorf(`the app's rate limits are still off, and "quorate app set rate.NAME=" restores each: %w`, err)
+		}
+		return nil
+	}, nil
+}
