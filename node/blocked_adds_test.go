@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -29,13 +28,6 @@ func TestBlockedUserCannotAddTheBlocker(t *testing.T) {
 		}
 		s.all(ann.People().Block(s.ctx, "eve"))
 		want("ok", "ben", "set_profile", `{"presence":"AUDIENCE_NOBODY"}`) // that is no block
-		want("ok", "eve", "create_conversation", `{"id":"open","members":["ann"]}`)
-		finding := doctorSays(s, "conversation.adders")
-		s.says("true true", has("open", "ann"), finding)
-		s.settings(`{"conversation.adders":"unblocked"}`)
-		s.after(time.Second)
-		finding = doctorSays(s, "conversation.adders")
-		s.says("false", finding)
 
 		for i, fields := range []string{
 			`"members":["ann","ben","ann"]`, `"preset":"PRESET_WORK","members":["ben","ann"]`,
@@ -70,13 +62,8 @@ func TestBlockedUserCannotAddTheBlocker(t *testing.T) {
 	})
 }
 
-func doctorSays(s *stage, text string) bool {
-	return strings.Contains(s.web(s.nodes[0], http.MethodPost, "/v1/cluster/doctor", "{}", testMaster).Body.String(), text)
-}
-
 func TestLookingUpBlocksKeepsTheOrderOfCommands(t *testing.T) {
 	play(t, func(s *stage) {
-		s.settings(`{"conversation.adders":"unblocked"}`)
 		s.after(time.Second)
 		raw := s.rawSession("eve", 0)
 		for i, req := range []*pb.Request{

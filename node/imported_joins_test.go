@@ -28,7 +28,7 @@ func (s *stage) inChat(user, op, id, fields string) string {
 }
 
 func (s *stage) requireInvitations() {
-	s.settings(`{"conversation.join":"invited","conversation.adders":"unblocked"}`)
+	s.settings(`{"conversation.join":"invited"}`)
 	s.after(time.Second)
 }
 
@@ -36,9 +36,7 @@ func TestImportedConversationsFollowTheJoinSetting(t *testing.T) {
 	play(t, func(s *stage) {
 		rows := []string{importedRow("early", ""), importedRow("late", ""), importedRow("two", `,"unique":true`), importedRow("temp", `,"tempConv":true`)}
 		s.bringIn(s.nodes[0], loader.Conversations, rows[0], importedRow("room", `,"tr":true`), importedRow("news", `,"sys":true`))
-		s.says("true", doctorSays(s, "read 1 of the imported"))
 		s.requireInvitations()
-		s.says("false", doctorSays(s, "imported"))
 		s.bringIn(s.nodes[0], loader.Conversations, rows...)
 		lean, eve := s.session("eve", s.nodes[1]), s.dial("eve", s.addEdge(), nil)
 		defer s.shut(eve)
@@ -74,7 +72,7 @@ func TestImportedConversationsFollowTheJoinSetting(t *testing.T) {
 		}
 		expectClosed()
 		s.says("ok ok", s.inChat("", "set_policy", "early", `,"policy":{"join":"JOIN_ANYONE"}`), s.inChat("", "set_policy", "early", `,"policy":{"slow_seconds":1}`))
-		s.says("true true", leanJoins("early"), doctorSays(s, "1 of the imported conversations, because of their own policy"))
+		s.says("true", leanJoins("early"))
 	})
 }
 
@@ -115,21 +113,11 @@ func TestReportOnImportedConversations(t *testing.T) {
 			var page joinrule.Page
 			s.operate(http.MethodGet, "/v1/app/imported?members=true&after="+url.QueryEscape(string(sure(json.Marshal(at)))), nil, &page)
 			all.Following, all.Open, all.Added, at = all.Following+page.Following, slices.Concat(all.Open, page.Open), slices.Concat(all.Added, page.Added), page.Next
+			all.Unruled = append(all.Unruled, page.Unruled...)
 		}
-		s.says("20 [c1] [{big eve eve} {big zed eve}]", all.Following, all.Open, all.Added)
+		s.says("20 [c1] [native] [{big eve eve} {big zed eve}]", all.Following, all.Open, all.Unruled, all.Added)
 		for _, after := range []string{"x", `{"slot":65536}`, `{"unread":true}`, `{"after":"big"}`} {
 			s.says("400", s.web(s.nodes[0], http.MethodGet, "/v1/app/imported?after="+url.QueryEscape(after), "", testMaster).Code)
 		}
-	})
-}
-
-func TestReportOnImportedConversationsAsksEdges(t *testing.T) {
-	play(t, func(s *stage) {
-		var up, down joinrule.Support
-		edge := s.addEdge()
-		s.operate(http.MethodGet, "/v1/app/imported", nil, &up)
-		s.stop(edge)
-		s.operate(http.MethodGet, "/v1/app/imported", nil, &down)
-		s.says("{0 0} {0 1}", up, down)
 	})
 }
