@@ -9,7 +9,7 @@ import (
 
 // Proxy names the proxies and load balancers in front of a node.
 type Proxy struct {
-	Trusted []string `toml:"trusted,omitempty" default:"none" help:"The addresses or networks of your proxies, such as 10.0.0.0/24. Only they may name a client's address, with X-Forwarded-For or the PROXY protocol. Without it, only LeanCloud's REST API reads that header, from any private or loopback address."`
+	Trusted []string `toml:"trusted,omitempty" default:"none" help:"The addresses or networks of your proxies, such as 10.0.0.0/24. Only they may name a client's address, with X-Forwarded-For or the PROXY protocol."`
 	Listen  string   `toml:"listen,omitempty" default:"none" help:"A second host:port for clients (TCP), where each connection must come from proxy.trusted and begin with a header of the PROXY protocol, version 1 or 2."`
 }
 

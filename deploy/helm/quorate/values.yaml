@@ -104,7 +104,7 @@ service:
   port: 7400
   annotations: {}
 
-# An Ingress for the host of url.
+# An Ingress for the host of url. It needs edge.env.QUORATE_PROXY_TRUSTED, the network of its controller.
 ingress:
   enabled: false
   className: ""

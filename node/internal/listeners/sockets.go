@@ -104,7 +104,7 @@ func (s *Sockets) Listen(ctx context.Context, startupHandler http.Handler) (io.C
 	}
 	s.edge = transport.NewEdge(func(c transport.ClientConn) { (*s.serve.Load())(c) }, opts)
 	s.server = &http.Server{
-		Handler:  s.Handshakes.NoteProbes(proxies.Handler(s.gate, httpfront.WriteError)),
+		Handler:  s.Handshakes.NoteProbes(proxies.Handler(s.gate, httpfront.WriteError, s.opts.Logger)),
 		ErrorLog: httpfront.ErrorLog(s.opts.Logger),
 	}
 	s.edge.GuardHTTP(s.server)

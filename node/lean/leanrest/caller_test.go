@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestFrom: only a proxy beside the node is believed whom it asks for.
+// TestFrom: a request cannot choose its address.
 func TestFrom(t *testing.T) {
 	for _, c := range []struct {
 		remote string
@@ -16,10 +16,9 @@ func TestFrom(t *testing.T) {
 		{"192.0.2.1:99", []string{"198.51.100.1"}, "192.0.2.1"},
 		{"[2001:db8:1:2:3::4]:99", nil, "2001:db8:1:2::/64"},
 		{"127.0.0.1:99", nil, ""},
-		{"10.0.0.1:99", []string{"198.51.100.1"}, "198.51.100.1"},
-		{"10.0.0.1:99", []string{"1.1.1.1, 198.51.100.1"}, "198.51.100.1"}, // the first is what the client says
-		{"10.0.0.1:99", []string{"1.1.1.1", "198.51.100.1"}, "198.51.100.1"},
-		{"[::ffff:10.0.0.1]:99", []string{"nobody"}, ""},
+		{"127.0.0.1:99", []string{"198.51.100.1"}, "127.0.0.1"},
+		{"10.0.0.1:99", []string{"198.51.100.1"}, "10.0.0.1"},
+		{"[::ffff:10.0.0.1]:99", []string{"nobody"}, "10.0.0.1"},
 		{"", nil, ""},
 	} {
 		r := httptest.NewRequest(get, "/1.1/date", nil)

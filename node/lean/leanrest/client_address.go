@@ -14,24 +14,16 @@ func clientIP(r *http.Request) string { return strings.TrimSuffix(clientAddress(
 // clientAddress returns the client's IP address, or "" if it is unknown. For IPv6 it returns the whole /64 network,
 // because an ISP gives such a network to a single customer.
 //
-// If the connection comes from a private or loopback address, it is assumed to come from a proxy. The client's address
-// is then the last entry of X-Forwarded-For, and is unknown without that header.
+// The listener has already put the address that a trusted proxy names into RemoteAddr, so the value of X-Forwarded-For
+// is never read. The listener leaves that header out only if a private or loopback address stands for unknown clients.
 func clientAddress(r *http.Request) string {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
 	address, err := netip.ParseAddr(host)
 	if err != nil {
 		return ""
 	}
-	if address = address.Unmap(); address.IsPrivate() || address.IsLoopback() {
-		forwarded := r.Header.Values("X-Forwarded-For")
-		if len(forwarded) == 0 {
-			return ""
-		}
-		all := strings.Split(forwarded[len(forwarded)-1], ",")
-		if address, err = netip.ParseAddr(strings.TrimSpace(all[len(all)-1])); err != nil {
-			return ""
-		}
-		address = address.Unmap()
+	if address = address.Unmap(); (address.IsPrivate() || address.IsLoopback()) && len(r.Header.Values("X-Forwarded-For")) == 0 {
+		return ""
 	}
 	if address.Is6() {
 		network, _ := address.Prefix(64) // cannot fail: an IPv6 address has 128 bits

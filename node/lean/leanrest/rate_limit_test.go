@@ -158,9 +158,9 @@ func TestLimitsByClientAddress(t *testing.T) {
 		limited            bool
 	}{
 		{"192.0.2.1", "", false},
-		{"192.0.2.1", "198.51.100.1", true}, // only a proxy may name the client
-		{"10.0.0.1", "198.51.100.1, 192.0.2.1", true},
+		{"192.0.2.1", "198.51.100.1", true}, // only the listener reads the header
 		{"10.0.0.1", "198.51.100.1", false},
+		{"10.0.0.1", "198.51.100.2", true},
 		{"[2001:db8:0:1::1]", "", false},
 		{"[2001:db8:0:1:ffff::2]", "", true},
 		{"[2001:db8:0:2::1]", "", false},

@@ -2,42 +2,59 @@ package proxy
 
 import (
 	"errors"
+	"log/slog"
 	"net/http"
 	"net/netip"
 	"net/url"
 	"slices"
 	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
 )
 
 const (
 	forwardedFor   = "X-Forwarded-For"
 	forwardedHost  = "X-Forwarded-Host"
 	forwardedProto = "X-Forwarded-Proto"
+
+	// warningInterval is the least time between two warnings about a proxy that is not trusted.
+	warningInterval = 10 * time.Minute
 )
 
 // Handler sets a request's RemoteAddr and Host from its X-Forwarded headers, if the request comes from a trusted proxy.
 // If those headers are malformed, Handler calls `refuse` to respond. On a request from any other peer, Handler discards
 // the X-Forwarded headers that the peer sent.
 //
-// The X-Forwarded-For header that the next handler receives depends on the peer:
+// The next handler takes the client's address from RemoteAddr. It gets X-Forwarded-For, with the same address, unless
+// the client is unknown. That is the case if a trusted proxy did not name it. It is also the case for a program on this
+// machine that sends no such header, if no address is trusted.
 //
-//   - If a trusted proxy sent the header, it is reduced to the client's address.
-//   - If a trusted proxy did not send the header, it stays absent.
-//   - If the peer is not a trusted proxy, the header is set to the peer's own address.
-//
-// If no address is trusted, Handler changes nothing, for compatibility with existing deployments.
-func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {
-	if len(t) == 0 {
-		return next
-	}
+// Behind a proxy that is not trusted, all clients share its rate limits and lockouts. So Handler logs a warning when a
+// private address sends X-Forwarded-For. If no address is trusted, it keeps X-Forwarded-Proto, with which a client can
+// only ask for https links.
+func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string), logger *slog.Logger) http.Handler {
+	warning := rate.Sometimes{Interval: warningInterval}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !t.IsProxy(r.RemoteAddr) {
-			r.Header.Set(forwardedFor, parseAddress(r.RemoteAddr).String())
-			r.Header.Del(forwardedHost)
-			r.Header.Del(forwardedProto)
-		} else if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
-			refuse(w, r, http.StatusBadRequest, err.Error())
+		if t.IsProxy(r.RemoteAddr) {
+			if err := errors.Join(t.applyClient(r), applyHost(r)); err != nil {
+				refuse(w, r, http.StatusBadRequest, err.Error())
+				return
+			}
+			next.ServeHTTP(w, r)
 			return
+		}
+		peer, forwards := parseAddress(r.RemoteAddr), len(r.Header[forwardedFor]) > 0
+		if forwards && (peer.IsPrivate() || peer.IsLoopback()) {
+			warning.Do(func() {
+				logger.Warn("X-Forwarded-For is ignored, so all clients of this address share its rate limits and lockouts: if it is your proxy, add it to proxy.trusted", "address", peer)
+			})
+		}
+		if forwards || len(t) > 0 || !peer.IsLoopback() {
+			r.Header.Set(forwardedFor, peer.String())
+		}
+		if r.Header.Del(forwardedHost); len(t) > 0 {
+			r.Header.Del(forwardedProto)
 		}
 		next.ServeHTTP(w, r)
 	})

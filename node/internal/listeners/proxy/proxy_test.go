@@ -38,18 +38,32 @@ func TestForwardedHeaders(t *testing.T) {
 		{"10.0.0.1", "[::ffff:10.0.0.1]:9", "[2001:db8::1]", "", "[2001:db8::1]:0[2001:db8::1]https node"},
 		{"10.0.0.1", "10.0.0.1:9", "", "", "10.0.0.1:9[]https node"},
 		{"10.0.0.1", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[10.0.0.2] node"},
-		{"", "198.51.100.1:9", "192.0.2.1", "forged", "198.51.100.1:9[192.0.2.1]https node"},
-		{"", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[192.0.2.1]https node"},
+		{"", "198.51.100.1:9", "192.0.2.1", "forged", "198.51.100.1:9[198.51.100.1]https node"},
+		{"", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[10.0.0.2]https node"},
+		{"", "127.0.0.1:9", "192.0.2.1", "forged", "127.0.0.1:9[127.0.0.1]https node"},
 		{"10.0.0.1", "10.0.0.1:9", "junk", "", "the proxy's X-Forwarded-For has an entry that is no IP address\n"},
 		{"10.0.0.1", "10.0.0.1:9", "", "a@b/c", "the proxy's X-Forwarded-Host is no host or host:port\n"},
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://node/", nil)
 		r.RemoteAddr, r.Header = c.peer, http.Header{forwardedFor: strings.Split(c.chain, "|"), forwardedHost: {c.host}, forwardedProto: {"https"}}
 		refuse := func(w http.ResponseWriter, _ *http.Request, status int, text string) { http.Error(w, text, status) }
-		trust(t, c.trusted).Handler(echo, refuse).ServeHTTP(w, r)
+		trust(t, c.trusted).Handler(echo, refuse, slog.New(slog.DiscardHandler)).ServeHTTP(w, r)
 		if got := w.Body.String(); got != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
+	}
+}
+
+func TestUnlistedProxyIsLogged(t *testing.T) {
+	var log strings.Builder
+	handler := trust(t, "10.0.0.1").Handler(http.NotFoundHandler(), nil, slog.New(slog.NewTextHandler(&log, nil)))
+	for _, peer := range []string{"10.0.0.1:9", "198.51.100.1:9", "10.0.0.2:9", "10.0.0.2:9"} {
+		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://node/", nil)
+		r.RemoteAddr, r.Header = peer, http.Header{forwardedFor: {"192.0.2.1"}}
+		handler.ServeHTTP(httptest.NewRecorder(), r)
+	}
+	if got := log.String(); strings.Count(got, "\n") != 1 || !strings.Contains(got, `proxy.trusted" address=10.0.0.2`) {
+		t.Errorf("the log has %q", got)
 	}
 }
 
