@@ -180,6 +180,8 @@ func decodeLifecycleCommand(kind string, body []byte) (Command, error) {
 		return decodeAs[SetSSO](body)
 	case StartSSOSession{}.kind():
 		return decodeAs[StartSSOSession](body)
+	case UpdateSSOSession{}.kind():
+		return decodeAs[UpdateSSOSession](body)
 	default:
 		return decodeACMECommand(kind, body)
 	}

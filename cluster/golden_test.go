@@ -79,7 +79,12 @@ func sampleCommands() []Command {
 		SetSSO{testSSO()},
 	}
 	version := uint64(slices.IndexFunc(commands, func(c Command) bool { return c.kind() == SetSSO{}.kind() }) + 2) // the tests' first index is 2
-	return append(commands, StartSSOSession{Version: version, Key: testSession("ann", "3a3b")})
+	renewable := testSession("bob", "3c3d")
+	renewable.Renewal = Renewal{Grant: "sealed", Due: 5000}
+	claimed := renewable
+	claimed.Renewal.Until, claimed.Renewal.Holder = 6000, "holder"
+	return append(commands, StartSSOSession{Version: version, Key: testSession("ann", "3a3b")},
+		StartSSOSession{Version: version, Key: renewable}, UpdateSSOSession{Old: renewable, New: claimed})
 }
 
 // TestGoldenCommands reads what earlier builds wrote and writes the same.
@@ -100,6 +105,9 @@ func TestGoldenCommands(t *testing.T) {
 			name += "_link"
 		} else if add.Key.Moderates != "" {
 			name += "_moderator"
+		}
+		if start, _ := c.(StartSSOSession); start.Key.isRenewable() {
+			name += "_renewable"
 		}
 		if seen[name] {
 			continue
@@ -124,7 +132,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers", recordErased: "record_erased", recordSSO: "record_sso"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles", recordProviders: "record_providers", recordErased: "record_erased", recordSSO: "record_sso", recordRenewals: "record_renewals"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

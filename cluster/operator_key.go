@@ -51,6 +51,8 @@ type OperatorKey struct {
 	// Subject is the identity provider's id for the person, if the key is a session of single sign-on. Only
 	// [StartSSOSession] adds such a key.
 	Subject string `json:"subject,omitempty"`
+	// Renewal is set if the key is a session that nodes renew with the identity provider.
+	Renewal Renewal `json:"renewal,omitzero"`
 }
 
 // ID returns a short identifier that distinguishes keys with the same name.
@@ -90,6 +92,9 @@ func (RevokeOperatorKey) level() uint32 { return auditLevel }
 
 // level returns the format level that every node needs before the key can be stored.
 func (k OperatorKey) level() uint32 {
+	if k.isRenewable() {
+		return sso.RenewalLevel
+	}
 	if k.isSession() {
 		return sso.Level
 	}

@@ -30,7 +30,8 @@ const (
 	recordProviders = 13 // apps have the keys of their identity providers
 	recordErased    = 14 // apps have filters of their erased users
 	recordSSO       = 15 // the console has single sign-on
-	recordVersion   = recordSSO
+	recordRenewals  = 16 // sessions of single sign-on are renewed
+	recordVersion   = recordRenewals
 )
 
 // record is the whole state of the meta group, the raft group for the cluster's metadata, as stored in a snapshot. Its
@@ -114,6 +115,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 //
 //nolint:gocyclo // one test for each version
 func (r *record) minVersion() int {
+	if slices.ContainsFunc(r.OperatorKeys, OperatorKey.isRenewable) {
+		return recordRenewals
+	}
 	if r.SSO != nil {
 		return recordSSO
 	}

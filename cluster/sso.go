@@ -38,13 +38,32 @@ type StartSSOSession struct {
 	Key     OperatorKey `json:"key"`
 }
 
-func (SetSSO) kind() string          { return "set_sso" }
-func (StartSSOSession) kind() string { return "start_sso_session" }
+// Renewal is what a session needs in order to be renewed with the identity provider. Times are in Unix milliseconds.
+type Renewal struct {
+	// Grant has the provider's tokens. They are encrypted with the session's secret, which only the browser keeps.
+	Grant string `json:"grant"`
+	Due   int64  `json:"due"` // when the provider must be asked again
+	// Until then, no other request asks the provider: either Holder is asking, or the last attempt has failed.
+	Until  int64  `json:"until,omitempty"`
+	Holder string `json:"holder,omitempty"` // random
+}
 
-func (SetSSO) level() uint32          { return sso.Level }
-func (StartSSOSession) level() uint32 { return sso.Level }
+// UpdateSSOSession replaces a session, unless it has changed or ended. The hash changes too when a person becomes a
+// moderator, or ceases to be one.
+type UpdateSSOSession struct {
+	Old OperatorKey `json:"old"`
+	New OperatorKey `json:"new"`
+}
 
-var _ = []leveledCommand{SetSSO{}, StartSSOSession{}}
+func (SetSSO) kind() string           { return "set_sso" }
+func (StartSSOSession) kind() string  { return "start_sso_session" }
+func (UpdateSSOSession) kind() string { return "update_sso_session" }
+
+func (SetSSO) level() uint32            { return sso.Level }
+func (c StartSSOSession) level() uint32 { return max(sso.Level, c.Key.level()) }
+func (UpdateSSOSession) level() uint32  { return sso.RenewalLevel }
+
+var _ = []leveledCommand{SetSSO{}, StartSSOSession{}, UpdateSSOSession{}}
 
 func (c SetSSO) apply(t *Table) Result { //nolint:unparam // it implements Command
 	if reflect.DeepEqual(c.SSO, t.rec.SSO) {
@@ -73,6 +92,23 @@ func (c StartSSOSession) apply(t *Table) Result {
 	t.rec.OperatorKeys = append(keys, c.Key)
 	return Result{}
 }
+
+func (c UpdateSSOSession) apply(t *Table) Result {
+	i := slices.Index(t.rec.OperatorKeys, c.Old)
+	switch {
+	case slices.Contains(t.rec.OperatorKeys, c.New):
+		return Result{} // a retry
+	case !c.Old.isSession() || c.New.Subject != c.Old.Subject || c.New.Expires == 0 || c.New.Expires > c.Old.Expires:
+		return refuse(RefusedInvalid, "the key is not that of the same session")
+	case i < 0:
+		return refuse(RefusedConflict, "the session has changed or ended")
+	}
+	t.rec.OperatorKeys = slices.Clone(t.rec.OperatorKeys)
+	t.rec.OperatorKeys[i] = c.New
+	return Result{}
+}
+
+func (k OperatorKey) isRenewable() bool { return k.Renewal != Renewal{} }
 
 // isSession reports whether the key is a session of single sign-on.
 func (k OperatorKey) isSession() bool { return k.Subject != "" }

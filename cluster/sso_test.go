@@ -52,6 +52,15 @@ func TestSSOSessions(t *testing.T) {
 	do(SetSSO{changed}, false, 0)
 	do(slow, true, 0)
 	do(start("bob", "again"), false, 1)
+	old, _ := table.OperatorKey("again")
+	first, second, longer := old, old, old
+	first.Renewal.Holder, second.Renewal.Holder, longer.Expires = "first", "second", old.Expires+1
+	do(UpdateSSOSession{Old: old, New: longer}, true, 1)
+	do(UpdateSSOSession{Old: old, New: first}, false, 1)
+	do(UpdateSSOSession{Old: old, New: first}, false, 1)
+	do(UpdateSSOSession{Old: old, New: second}, true, 1)
+	do(RevokeOperatorKey{Hash: "again"}, false, 0)
+	do(UpdateSSOSession{Old: first, New: second}, true, 0)
 	if view := table.edgeView(); view.SSO != nil {
 		t.Error("edges get the client secret")
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/internal/memlimit"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/appdelete"
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/admin/backups"
@@ -94,6 +95,7 @@ type Node struct {
 	requests    *tasks.Scope // the request goroutines, which end when the node stops
 	apps        *apps.Directory
 	audit       *audit.Recorder
+	ssoSessions *admin.SSOSessions // unused on an edge
 	shardClient *shardclient.Client
 	cursors     *cursors.Batcher
 	scheduled   *scheduled.Sender

@@ -20,7 +20,8 @@ import (
 // auditQueue names the router's queue through which the audit log's commands are proposed to Raft.
 const auditQueue = "audit"
 
-// openAudit starts the recorder of the audit log. n.router and n.links must already exist.
+// openAudit starts the recorder of the audit log, and the sessions of single sign-on that write to it. n.router and
+// n.links must already exist.
 func (n *Node) openAudit() {
 	opts := audit.Options{
 		Self: n.cfg.Node, Edge: n.cfg.isEdge(), Wall: n.env.Wall, Logger: n.env.Logger,
@@ -39,6 +40,7 @@ func (n *Node) openAudit() {
 	}
 	n.audit = audit.NewRecorder(opts)
 	n.parts.run("audit log", n.audit.Run)
+	n.ssoSessions = admin.NewSSOSessions(n.meta, n.providerClient(), n.audit, n.env.Wall, n.env.Logger)
 }
 
 func (n *Node) proposeAudit(ctx context.Context, app wire.AppID, c kernel.Command) error {
@@ -77,5 +79,5 @@ func (n *Node) repeatErasure(ctx context.Context, target state.Erasure, purge bo
 }
 
 func (n *Node) operatorAuth() admin.OperatorAuth {
-	return admin.OperatorAuth{Edge: n.cfg.isEdge(), Apps: n.apps, Wall: n.env.Wall}
+	return admin.OperatorAuth{Edge: n.cfg.isEdge(), Apps: n.apps, Wall: n.env.Wall, SSO: n.ssoSessions}
 }

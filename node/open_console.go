@@ -13,5 +13,5 @@ func (n *Node) consoleRoutes() (routes []admin.Route) {
 	for pattern, handle := range console.Handlers() {
 		routes = append(routes, admin.Route{Pattern: pattern, Access: admin.Anyone, Handle: handle})
 	}
-	return append(routes, admin.NewSSOSignIn(n.meta, n.providerClient(), n.audit, n.env.Wall, n.env.Logger).Routes()...)
+	return append(routes, admin.NewSSOSignIn(n.ssoSessions).Routes()...)
 }

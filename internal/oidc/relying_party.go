@@ -64,8 +64,9 @@ func NewRelyingParty(r Registration, client FormClient) *RelyingParty {
 	return &RelyingParty{registration: r, store: store, cache: NewCache(store, FetchInterval)}
 }
 
-// Start begins a sign-in. Without scopes, it asks for the name, email address and groups, as far as the provider offers
-// them. With reauthenticate, the provider ignores its own session, so that somebody else can sign in.
+// Start begins a sign-in. Without scopes, it asks for the name, email address, groups and a refresh token, as far as
+// the provider offers them. With reauthenticate, the provider ignores its own session, so that somebody else can sign
+// in.
 func (p *RelyingParty) Start(ctx context.Context, scopes []string, reauthenticate bool) (Attempt, error) {
 	m, err := p.metadata(ctx)
 	if err != nil {
@@ -76,8 +77,8 @@ func (p *RelyingParty) Start(ctx context.Context, scopes []string, reauthenticat
 		return Attempt{}, err
 	}
 	if len(scopes) == 0 {
-		scopes = slices.DeleteFunc([]string{"profile", "email", "groups"}, func(s string) bool {
-			return !slices.Contains(m.Scopes, s) && (m.Scopes != nil || s == "groups") // "groups" is not standard
+		scopes = slices.DeleteFunc([]string{"profile", "email", "groups", "offline_access"}, func(s string) bool {
+			return !slices.Contains(m.Scopes, s) && (m.Scopes != nil || s == "groups" || s == "offline_access") // these may be refused
 		})
 	}
 	if !slices.Contains(scopes, "openid") {
@@ -97,33 +98,49 @@ func (p *RelyingParty) Start(ctx context.Context, scopes []string, reauthenticat
 	return a, nil
 }
 
-// Finish redeems a code, and returns the person's claims. If the ID token lacks one of the needed claims, it adds those
-// of the UserInfo endpoint. It refuses the attempt with an [InvalidError]. Any other error is for operators, and means
-// that the provider is down or refuses the registration.
-func (p *RelyingParty) Finish(ctx context.Context, code, verifier string, needed []string, now func() time.Time) (Claims, error) {
+// Finish redeems a code, and returns the person's claims and the grant with which to renew them. If the ID token lacks
+// one of the needed claims, it adds those of the UserInfo endpoint. It refuses the attempt with an [InvalidError]. Any
+// other error is for operators, and means that the provider is down or refuses the registration.
+func (p *RelyingParty) Finish(ctx context.Context, code, verifier string, needed []string, now func() time.Time) (_ Claims, g Grant, _ error) {
 	m, err := p.metadata(ctx)
 	if err != nil {
-		return nil, err
+		return nil, g, err
 	}
 	tokens, err := p.redeem(ctx, m, code, verifier)
 	if err != nil {
-		return nil, err
+		return nil, g, err
 	}
-	token, err := p.cache.Verify(ctx, tokens.ID, Expected{Issuer: m.Issuer, Audiences: []string{p.registration.ClientID}}, now())
+	g.take(tokens, now())
+	claims, err := p.verify(ctx, tokens.ID, &g, needed, now())
+	switch {
+	case err != nil:
+		return nil, g, err
+	case claims.Text("nonce") != nonceOf(verifier):
+		return nil, g, Invalid("the ID token belongs to another sign-in: its nonce differs")
+	case m.UserInfoURL != "" && len(g.Proven) < len(needed):
+		claims, err = p.addUserInfo(ctx, m, tokens.Access, claims)
+	}
+	return claims, g, err
+}
+
+// verify returns the claims of an ID token, and notes in the grant which of the needed ones it has, and for how long.
+func (p *RelyingParty) verify(ctx context.Context, id string, g *Grant, needed []string, now time.Time) (Claims, error) {
+	token, err := p.cache.Verify(ctx, id, Expected{Issuer: p.registration.Issuer, Audiences: []string{p.registration.ClientID}}, now)
 	claims := Claims(token.Claims)
 	switch {
 	case err != nil:
 		return nil, err
-	case claims.Text("nonce") != nonceOf(verifier):
-		return nil, Invalid("the ID token belongs to another sign-in: its nonce differs")
 	case claims["azp"] != nil && claims.Text("azp") != p.registration.ClientID:
 		return nil, Invalid("the ID token was issued to another client: its \"azp\" is %.200q", claims.Text("azp"))
 	case !subjectPattern.MatchString(claims.Text("sub")):
 		return nil, Invalid(`the ID token's "sub" must have 1 to 255 printable ASCII characters`)
-	case m.UserInfoURL == "" || !slices.ContainsFunc(needed, func(name string) bool { return claims.Find(name) == nil }):
-		return claims, nil
+	case g.Subject != "" && g.Subject != claims.Text("sub"):
+		return nil, Invalid("the new ID token describes somebody else")
 	}
-	return p.addUserInfo(ctx, m, tokens.Access, claims)
+	g.Subject, g.ProvenUntil = claims.Text("sub"), token.Expires
+	g.Proven = slices.DeleteFunc(slices.Clone(needed), func(name string) bool { return claims.Find(name) == nil })
+	g.expireBy(token.Expires)
+	return claims, nil
 }
 
 // Check reports whether sign-ins can work. It tries the client's credentials with a code that does not exist. A
@@ -140,18 +157,39 @@ func (p *RelyingParty) Check(ctx context.Context) error {
 }
 
 type tokenResponse struct {
-	ID          string `json:"id_token"`
-	Access      string `json:"access_token"`
-	Error       string `json:"error"`
-	Description string `json:"error_description"`
+	ID          string      `json:"id_token"`
+	Access      string      `json:"access_token"`
+	Refresh     string      `json:"refresh_token"`
+	Seconds     json.Number `json:"expires_in"` // some providers send a string
+	Error       string      `json:"error"`
+	Description string      `json:"error_description"`
+
+	status int
+	reason string // the error, without secrets
 }
 
 // redeem exchanges a code for tokens.
-func (p *RelyingParty) redeem(ctx context.Context, m *metadata, code, verifier string) (tokens tokenResponse, _ error) {
+func (p *RelyingParty) redeem(ctx context.Context, m *metadata, code, verifier string) (tokenResponse, error) {
+	tokens, err := p.requestTokens(ctx, m, url.Values{
+		"grant_type": {"authorization_code"}, "code": {code}, "code_verifier": {verifier}, "redirect_uri": {p.registration.RedirectURL},
+	})
+	switch {
+	case err != nil, tokens.status == http.StatusOK && tokens.ID != "":
+		return tokens, err
+	case tokens.status == http.StatusUnauthorized, tokens.Error == "invalid_client", tokens.Error == "unauthorized_client":
+		return tokens, fmt.Errorf("the provider refuses the client id or secret: %.200q", tokens.reason)
+	case tokens.Error != "" && tokens.status < http.StatusInternalServerError:
+		return tokens, Invalid("the identity provider refuses the code: %.200q", tokens.reason)
+	default:
+		return tokens, fmt.Errorf("%.200s answers with status %d and no ID token", m.TokenURL, tokens.status)
+	}
+}
+
+// requestTokens posts a form to the token endpoint, with the client's credentials.
+func (p *RelyingParty) requestTokens(ctx context.Context, m *metadata, form url.Values) (tokens tokenResponse, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	r, header := p.registration, http.Header{"Accept": {"application/json"}}
-	form := url.Values{"grant_type": {"authorization_code"}, "code": {code}, "code_verifier": {verifier}, "redirect_uri": {r.RedirectURL}}
 	switch {
 	case r.ClientSecret == "":
 		form.Set("client_id", r.ClientID)
@@ -165,21 +203,14 @@ func (p *RelyingParty) redeem(ctx context.Context, m *metadata, code, verifier s
 	if err != nil {
 		return tokens, fmt.Errorf("post to %.200s: %w", m.TokenURL, err)
 	}
-	_ = json.Unmarshal(body, &tokens) // another body has neither a token nor an error, which is reported below
-	reason := cmp.Or(tokens.Description, tokens.Error)
-	if r.ClientSecret != "" {
-		reason = strings.ReplaceAll(reason, r.ClientSecret, "[secret]")
+	_ = json.Unmarshal(body, &tokens) // another body has neither a token nor an error, which the callers report
+	tokens.status, tokens.reason = status, cmp.Or(tokens.Description, tokens.Error)
+	for _, secret := range []string{r.ClientSecret, form.Get("refresh_token")} {
+		if secret != "" {
+			tokens.reason = strings.ReplaceAll(tokens.reason, secret, "[secret]")
+		}
 	}
-	switch {
-	case status == http.StatusOK && tokens.ID != "":
-		return tokens, nil
-	case status == http.StatusUnauthorized, tokens.Error == "invalid_client", tokens.Error == "unauthorized_client":
-		return tokens, fmt.Errorf("the provider refuses the client id or secret: %.200q", reason)
-	case tokens.Error != "" && status < http.StatusInternalServerError:
-		return tokens, Invalid("the identity provider refuses the code: %.200q", reason)
-	default:
-		return tokens, fmt.Errorf("%.200s answers with status %d and no ID token", m.TokenURL, status)
-	}
+	return tokens, nil
 }
 
 // addUserInfo returns the claims of the UserInfo endpoint, and over them those of the ID token.
@@ -191,6 +222,8 @@ func (p *RelyingParty) addUserInfo(ctx context.Context, m *metadata, accessToken
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("fetch %.200s: %w", m.UserInfoURL, err)
+	case status == http.StatusUnauthorized, status == http.StatusForbidden:
+		return nil, fmt.Errorf("%.200s answers with status %d: %w", m.UserInfoURL, status, errAccessRefused)
 	case status != http.StatusOK || json.Unmarshal(body, &info) != nil:
 		return nil, fmt.Errorf("%.200s answers with status %d and no JSON claims", m.UserInfoURL, status)
 	case info.Text("sub") != claims.Text("sub"):

@@ -51,7 +51,7 @@ func TestCodeFlow(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				claims, err := oidc.NewRelyingParty(registration, provider).Finish(t.Context(), provider.Authorize(a.URL, tc.login), a.Verifier, []string{"groups"}, time.Now)
+				claims, _, err := oidc.NewRelyingParty(registration, provider).Finish(t.Context(), provider.Authorize(a.URL, tc.login), a.Verifier, []string{"groups"}, time.Now)
 				if string(claims["groups"]) != tc.want && (!errors.As(err, new(*oidc.InvalidError)) || !strings.Contains(err.Error(), tc.want)) {
 					t.Errorf("claims %s and error %v, want %s", claims, err, tc.want)
 				}
@@ -105,7 +105,7 @@ func TestCodeIsBoundToItsAttempt(t *testing.T) {
 			}
 		}
 		works := func(code, verifier string) bool {
-			_, err := party.Finish(t.Context(), code, verifier, nil, time.Now)
+			_, _, err := party.Finish(t.Context(), code, verifier, nil, time.Now)
 			return err == nil
 		}
 		code := provider.Authorize(first.URL, login)

@@ -20,6 +20,8 @@ import (
 const (
 	// Level is the format level that introduced single sign-on.
 	Level = 23
+	// RenewalLevel is the format level from which sessions are renewed with the provider.
+	RenewalLevel = 24
 	// Path is the route of the admin API for the settings.
 	Path = "/v1/operator/sso"
 
@@ -42,7 +44,7 @@ type Config struct {
 	Scopes      []string `json:"scopes,omitempty"` // besides openid; empty: the usual ones that the provider offers
 	GroupsClaim string   `json:"groups_claim"`
 	NameClaim   string   `json:"name_claim,omitempty"` // empty: email, or else preferred_username, name or sub
-	Seconds     int64    `json:"seconds"`              // how long a session lasts
+	Seconds     int64    `json:"seconds"`              // how long a session lasts at most
 	Roles       []Rule   `json:"roles"`                // the first that matches applies
 }
 

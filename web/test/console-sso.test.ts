@@ -16,6 +16,7 @@ const people = {
   ann: { email: "ann@example.com", groups: ["staff", "sre"] },
   bob: { email: "bob@example.com", groups: ["support"] },
   mia: { name: markup, groups: ["trust"] },
+  kim: { email: "kim@example.com", groups: ["sre"] },
   eve: { email: "eve@example.com", groups: ["staff"] },
 };
 
@@ -153,6 +154,29 @@ describe.runIf(hasChromium)("single sign-on, in Chromium", () => {
     await waiting.page.getByLabel("Login").waitFor();
     await waiting.page.goto(link);
     await waiting.sees("this tab did not start it");
+  });
+
+  test("before it creates a key, a session follows the provider", async () => {
+    const tab = await signIn("kim");
+    await tab.sees("kim@", account(tab));
+    const key = await tab.page.evaluate(() =>
+      sessionStorage.getItem("quorate.operator-key"),
+    );
+    const create = async (name: string) =>
+      (
+        await fetch(`${url}../v1/operator/keys`, {
+          method: "POST",
+          headers: { Authorization: `Bearer ${key}` },
+          body: JSON.stringify({ name }),
+        })
+      ).status;
+    expect(await Promise.all(["a", "b"].map(create))).toEqual([200, 200]);
+    people.kim.groups = ["support"];
+    expect(await create("c")).toBe(403);
+    await tab.sees("Read-only key");
+    Reflect.deleteProperty(people, "kim");
+    expect(await create("d")).toBe(401);
+    await tab.sees("Your session has ended");
   });
 
   test("revoking a person, or changing the roles, ends sessions", async () => {

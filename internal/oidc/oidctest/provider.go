@@ -84,11 +84,13 @@ func Unsigned(header, claims Object) string {
 
 // Provider serves a discovery document, keys, and the code flow. It implements oidc.FormClient.
 type Provider struct {
-	Down     atomic.Bool
-	Requests atomic.Int64 // all, also while it is down
+	Down      atomic.Bool
+	Requests  atomic.Int64 // all, also while it is down
+	Refreshes atomic.Int64 // the uses of refresh tokens
 
 	documents sync.Map // by URL
-	grants    sync.Map // by code or access token
+	grants    sync.Map // by code or token
+	people    sync.Map // by subject
 }
 
 // NewProvider returns a provider that publishes the keys.
@@ -120,12 +122,14 @@ func (p *Provider) Get(_ context.Context, url string, header http.Header) (statu
 	p.Requests.Add(1)
 	document, ok := p.documents.Load(url)
 	if url == userInfoURL {
-		document, ok = p.grants.Load(header.Get("Authorization"))
+		document, ok = p.userInfo(header.Get("Authorization"))
 	}
 	time.Sleep(50 * time.Millisecond)
 	switch {
 	case p.Down.Load():
 		return 0, nil, errors.New("connection refused")
+	case !ok && url == userInfoURL:
+		return http.StatusUnauthorized, nil, nil
 	case !ok:
 		return http.StatusNotFound, nil, nil
 	}

@@ -126,7 +126,7 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 // X-Quorate-App. For a moderator's key, the header is set to the app that the key moderates. For any other key, the
 // header is set to the operator's app.
 func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
-	key, err := a.Operators(r.Context(), secret)
+	key, err := a.Operators(withConfirmation(r.Context(), route.GivesKeys || route.Effect == audit.ReadsSecrets), secret)
 	if err != nil {
 		return audit.Actor{}, err
 	}

@@ -17,6 +17,7 @@ type OperatorAuth struct {
 	Edge bool // this node is an edge
 	Apps *apps.Directory
 	Wall clock.Wall
+	SSO  *SSOSessions
 }
 
 // OperatorOrModerator is the [audit.Authenticator] of the admin API.
@@ -24,7 +25,11 @@ func (a OperatorAuth) OperatorOrModerator(ctx context.Context, secret string) (c
 	if a.Edge || edgescope.Of(ctx) != nil {
 		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
 	}
-	return a.Apps.OperatorKey(ctx, secret, a.Wall.Millis())
+	key, err := a.Apps.OperatorKey(ctx, secret, a.Wall.Millis())
+	if err != nil || key.Subject == "" {
+		return key, err
+	}
+	return a.SSO.confirm(ctx, secret, key)
 }
 
 // Operator is the [audit.Authenticator] of the protocol frontends, which offer no operations for moderators. It refuses

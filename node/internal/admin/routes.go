@@ -34,6 +34,9 @@ type Route struct {
 	// Moderators is true if a moderator's key may call the route, for the app that the key moderates. All other routes
 	// refuse such keys.
 	Moderators bool
+	// GivesKeys is true if the route creates or shows a key, or can give its caller lasting access in another way. A
+	// session of single sign-on is then first renewed with the identity provider, as for [audit.ReadsSecrets].
+	GivesKeys bool
 	// AfterUpgrade is true if the request gets 409 until all nodes run a version that supports joins, moves, splits,
 	// restores and erasures; see cluster.KnowsLife.
 	AfterUpgrade bool
@@ -106,7 +109,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/scrub", Access: MasterKey, Handle: h.Scrub.run},
 		{Pattern: "POST /v1/cluster/doctor", Access: Operator, Describe: describeDoctor, Handle: h.Doctor.run},
 		{Pattern: "POST /v1/cluster/confirm-time", Access: Operator, Describe: fields("now"), Handle: h.ConfirmTime.run},
-		{Pattern: "POST /v1/cluster/tokens", Access: Operator, Describe: describeJoinToken, Handle: h.JoinTokens.create, AfterUpgrade: true},
+		{Pattern: "POST /v1/cluster/tokens", Access: Operator, GivesKeys: true, Describe: describeJoinToken, Handle: h.JoinTokens.create, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/work", Access: Operator, Describe: describeOperation, Repeated: true, Handle: h.Operations.step, AfterUpgrade: true},
 		{Pattern: "POST /v1/cluster/gossip-key", Access: Operator, Handle: h.Operations.rotateGossipKey, AfterUpgrade: true},
 		{Pattern: "GET /v1/cluster/settings", Access: Operator, Effect: audit.Reads, Handle: h.Settings.list},
@@ -119,33 +122,33 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathDone, Access: Operator, Handle: h.Reclaim.backupStored},
-		{Pattern: "POST " + backup.PathStep, Access: Operator, Describe: describeRestore, Handle: h.Backups.restoreStep, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathStep, Access: Operator, GivesKeys: true, Describe: describeRestore, Handle: h.Backups.restoreStep, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathRows, Access: Operator, Repeated: true, Handle: h.Backups.restoreRows, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathStore, Access: Operator, Repeated: true, Handle: h.Backups.restoreFile, AfterUpgrade: true},
 
 		{Pattern: "GET /v1/apps", Access: Operator, Effect: audit.Reads, Handle: h.Apps.list},
-		{Pattern: "POST /v1/apps", Access: MasterKey, Describe: fields("name", "id"), Handle: h.Apps.create}, // only the operator, once one is chosen
+		{Pattern: "POST /v1/apps", Access: MasterKey, GivesKeys: true, Describe: fields("name", "id"), Handle: h.Apps.create}, // only the operator, once one is chosen
 		{Pattern: "DELETE /v1/apps/{app}", Access: Operator, Handle: h.Apps.delete},
 		{Pattern: "PUT /v1/apps/{app}/file-owner", Access: Operator, Describe: fields("bucket"), Handle: h.FileOwner.claim},
-		{Pattern: "PUT /v1/operator", Access: Operator, Describe: fields("app"), Handle: h.Apps.chooseOperator},
+		{Pattern: "PUT /v1/operator", Access: Operator, GivesKeys: true, Describe: fields("app"), Handle: h.Apps.chooseOperator},
 
 		{Pattern: whoamiPattern, Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Operators.whoami},
 		{Pattern: "GET /v1/operator/keys", Access: Operator, Effect: audit.Reads, Handle: h.Operators.list},
-		{Pattern: "POST /v1/operator/keys", Access: Operator, Describe: fields("name", "read_only", "moderates", "seconds"), Handle: h.Operators.create},
+		{Pattern: "POST /v1/operator/keys", Access: Operator, GivesKeys: true, Describe: fields("name", "read_only", "moderates", "seconds"), Handle: h.Operators.create},
 		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
 		{Pattern: "POST /v1/operator/links", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Describe: fields("read_only"), Handle: h.Operators.createLink},
 		{Pattern: "POST /v1/operator/sign-out", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Handle: h.Operators.signOut},
 		{Pattern: "GET " + sso.Path, Access: Operator, Effect: audit.Reads, Handle: h.SSO.get},
-		{Pattern: "PUT " + sso.Path, Access: Operator, Describe: describeSSO, Handle: h.SSO.set},
+		{Pattern: "PUT " + sso.Path, Access: Operator, GivesKeys: true, Describe: describeSSO, Handle: h.SSO.set},
 		{Pattern: "DELETE " + sso.Path, Access: Operator, Handle: h.SSO.remove},
 		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
 
 		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.get},
-		{Pattern: "PATCH /v1/app", Access: MasterKey, Describe: describeAppSettings, Handle: h.AppSettings.update},
+		{Pattern: "PATCH /v1/app", Access: MasterKey, GivesKeys: true, Describe: describeAppSettings, Handle: h.AppSettings.update},
 		{Pattern: "POST /v1/app/preview", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.preview},
 		{Pattern: "GET /v1/app/stats", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.get},
 		{Pattern: "GET /v1/app/keys", Access: MasterKey, Effect: audit.Reads, Handle: h.Keys.list},
-		{Pattern: "POST /v1/app/keys", Access: MasterKey, Describe: fields("master", "signing"), Handle: h.Keys.create},
+		{Pattern: "POST /v1/app/keys", Access: MasterKey, GivesKeys: true, Describe: fields("master", "signing"), Handle: h.Keys.create},
 		{Pattern: "DELETE /v1/app/keys/{key}", Access: MasterKey, Handle: h.Keys.revoke},
 		{Pattern: "POST /v1/app/import", Access: MasterKey, Repeated: true, Handle: h.Import.batch},
 		{Pattern: "GET " + loader.FilePath, Access: MasterKey, Effect: audit.Reads, Repeated: true, Handle: h.Import.file},
@@ -180,7 +183,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "GET /v1/cluster/activity", Access: Operator, Effect: audit.Reads, Handle: h.Activity.history},
 		{Pattern: "GET /v1/cluster/backups", Access: Operator, Effect: audit.Reads, Handle: h.Schedule.list},
 		{Pattern: "POST /v1/cluster/backups", Access: Operator, Handle: h.Schedule.start},
-		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, Describe: describeSchedule, Handle: h.Schedule.set},
+		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, GivesKeys: true, Describe: describeSchedule, Handle: h.Schedule.set},
 		{Pattern: "DELETE /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.remove},
 	}
 }

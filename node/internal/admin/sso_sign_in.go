@@ -3,13 +3,10 @@ package admin
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"net/http"
 	"strconv"
-	"sync"
 	"time"
 
-	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/netprefix"
 	"github.com/quorate/quorate/internal/oidc"
@@ -27,8 +24,6 @@ const (
 	signInsPerHour = 600
 	// signInTimeout bounds one request's read of the settings, and its exchanges with the provider.
 	signInTimeout = 20 * time.Second
-	// outageLogInterval is the least time between two log lines about the provider. Anybody can cause such a line.
-	outageLogInterval = time.Minute
 
 	signInAction = "sso.sign_in"
 )
@@ -49,26 +44,15 @@ var (
 // verifier to any node. The key comes back in the response. So nodes keep nothing between the two requests, the key is
 // never in a URL, and there is no cookie that another site's request could use.
 type SSOSignIn struct {
-	meta    *cluster.Meta
-	client  oidc.FormClient
-	audit   *audit.Recorder
-	wall    clock.Wall
-	logger  *slog.Logger
+	*SSOSessions
+
 	permits chan struct{}
 	rates   *ratelimit.Table
-
-	mu           sync.Mutex
-	registration oidc.Registration // of party
-	party        *oidc.RelyingParty
-	logged       time.Time // when an outage was last logged
 }
 
-// NewSSOSignIn returns the handler. The client reaches the identity provider.
-func NewSSOSignIn(meta *cluster.Meta, client oidc.FormClient, recorder *audit.Recorder, wall clock.Wall, logger *slog.Logger) *SSOSignIn {
-	return &SSOSignIn{
-		meta: meta, client: client, audit: recorder, wall: wall, logger: logger,
-		permits: make(chan struct{}, maxSignIns), rates: ratelimit.NewTable(wall.Millis),
-	}
+// NewSSOSignIn returns the handler.
+func NewSSOSignIn(sessions *SSOSessions) *SSOSignIn {
+	return &SSOSignIn{SSOSessions: sessions, permits: make(chan struct{}, maxSignIns), rates: ratelimit.NewTable(sessions.wall.Millis)}
 }
 
 // Routes returns the routes that the console's sign-in screen calls.
@@ -135,7 +119,7 @@ func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	q := &audit.Request{Effect: audit.ChangesOwnKey, Action: signInAction, Remote: r.RemoteAddr}
-	claims, err := h.relyingParty(current).Finish(ctx, request.Code, request.Verifier, current.Config.Needs(), h.wall)
+	claims, grant, err := h.relyingParty(current).Finish(ctx, request.Code, request.Verifier, current.Config.Needs(), h.wall)
 	if errors.As(err, new(*oidc.InvalidError)) {
 		h.audit.Refuse(q, strconv.Itoa(http.StatusUnauthorized))
 		httpjson.Error(rw, http.StatusUnauthorized, err)
@@ -157,7 +141,12 @@ func (h *SSOSignIn) finish(rw http.ResponseWriter, r *http.Request) {
 		Name: person.Name, Subject: person.Subject, ReadOnly: person.Rule.Role == sso.ReadOnly, Moderates: person.Rule.Role.Moderates(),
 		Link: true, Created: now, CreatedBy: "single sign-on", Expires: now + 1000*current.Config.Seconds,
 	})
-	q.Actor = audit.OperatorActor(key)
+	if cluster.Knows(h.meta.Table(), sso.RenewalLevel) {
+		key = withGrant(key, shown.Key, grant, now)
+	} else {
+		key.Expires = min(key.Expires, max(grant.Expires.UnixMilli(), now+minRenewInterval.Milliseconds()), now+unrenewedLifetime.Milliseconds())
+	}
+	shown.Expires, q.Actor = time.UnixMilli(key.Expires).UTC(), audit.OperatorActor(key)
 	entry, response := h.audit.Begin(q), &statusWriter{ResponseWriter: rw, status: http.StatusOK}
 	if proposeMeta(response, r, h.meta, cluster.StartSSOSession{Version: version, Key: key}) {
 		httpjson.Write(response, http.StatusOK, shown)
@@ -205,26 +194,10 @@ func (h *SSOSignIn) latestSettings(ctx context.Context, rw http.ResponseWriter) 
 	return current, version
 }
 
-// relyingParty returns the relying party for a configuration. It is kept, because it caches the provider's keys.
-func (h *SSOSignIn) relyingParty(current *cluster.SSO) *oidc.RelyingParty {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if r := registrationOf(current); r != h.registration {
-		h.registration, h.party = r, oidc.NewRelyingParty(r, h.client)
-	}
-	return h.party
-}
-
 // reportOutage responds without the reason, which may name internal addresses, and logs it.
 func (h *SSOSignIn) reportOutage(rw http.ResponseWriter, r *http.Request, reason error) {
-	h.mu.Lock()
-	due := r.Context().Err() == nil && time.Since(h.logged) >= outageLogInterval
-	if due {
-		h.logged = time.Now()
-	}
-	h.mu.Unlock()
-	if due {
-		h.logger.Warn("single sign-on fails at the identity provider", "error", reason)
+	if r.Context().Err() == nil {
+		h.logOutage(reason)
 	}
 	httpjson.Error(rw, http.StatusBadGateway, errProviderDown)
 }

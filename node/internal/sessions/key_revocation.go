@@ -25,7 +25,7 @@ var errAppClosed = wire.Errorf(wire.CodeUnauthenticated, "session", "the app was
 func (m *Manager) FollowKeys(onKeysChanged func(*cluster.Table)) func(*cluster.Table) {
 	seen := m.opts.Table()
 	return func(table *cluster.Table) {
-		if sameKeys(seen, table) && slices.Equal(seen.OperatorKeys(), table.OperatorKeys()) {
+		if sameKeys(seen, table) && slices.EqualFunc(seen.OperatorKeys(), table.OperatorKeys(), sameRights) {
 			return
 		}
 		seen = table
@@ -35,6 +35,9 @@ func (m *Manager) FollowKeys(onKeysChanged func(*cluster.Table)) func(*cluster.T
 		onKeysChanged(table)
 	}
 }
+
+// sameRights ignores the renewals of single sign-on, unless they change the role.
+func sameRights(a, b cluster.OperatorKey) bool { return a.Hash == b.Hash && a.ReadOnly == b.ReadOnly }
 
 func sameKeys(a, b *cluster.Table) bool {
 	return slices.EqualFunc(a.Apps(), b.Apps(), func(a, b cluster.App) bool { return a.ID == b.ID && auth.SameKeys(&a, &b) })
@@ -51,7 +54,7 @@ func (m *Manager) checkSigningKey(t *cluster.Table, s *session.Session) {
 		return
 	}
 	if hasOperatorKey(s) {
-		if _, ok := t.OperatorKey(s.Audit.Key.Hash); !ok {
+		if key, _ := t.OperatorKey(s.Audit.Key.Hash); !sameRights(key, s.Audit.Key) {
 			s.Close(transport.CloseUnauthenticated, errOperatorKeyEnded)
 		}
 		return

@@ -33,22 +33,31 @@ export class IdentityProvider {
           client_id: "quorate",
           client_secret: self.secret,
           redirect_uris: [redirectUri],
+          grant_types: ["authorization_code", "refresh_token"],
         },
       ],
       jwks: { keys: [privateKey.export({ format: "jwk" })] },
       cookies: { keys: [randomUUID()] },
       claims: { profile: ["name"], email: ["email"], groups: ["groups"] },
+      issueRefreshToken: () => true,
+      rotateRefreshToken: true,
       pkce: { required: () => true },
       features: { devInteractions: { enabled: false } },
       ttl: Object.fromEntries(
-        ["AccessToken", "Grant", "IdToken", "Interaction", "Session"].map(
-          (name) => [name, 600],
-        ),
+        [
+          "AccessToken",
+          "Grant",
+          "IdToken",
+          "Interaction",
+          "RefreshToken",
+          "Session",
+        ].map((name) => [name, 600]),
       ),
-      findAccount: (_, sub) => ({
-        accountId: sub,
-        claims: () => ({ sub, ...people[sub] }),
-      }),
+      findAccount: (_, sub) =>
+        people[sub] && {
+          accountId: sub,
+          claims: () => ({ sub, ...people[sub] }),
+        },
       renderError: (context, error) => void (context.body = error),
     });
     const handle = provider.callback();
