@@ -135,7 +135,7 @@ func TestFileTransfersResume(t *testing.T) {
 
 func TestFilesThroughAnEdge(t *testing.T) {
 	play(t, func(s *stage) {
-		edge, photo := s.addEdge(), sidewaysPhoto(400, 400)+noise(2<<20)
+		edge, photo := s.addEdge(), longPhoto(400, noise(2<<20))
 		ann := s.user("ann", fileNetwork{c: s.testCluster}.use, func(o *client.Options) { o.Servers = []string{"ws://" + string(edge.id) + ":2"} })
 		id := ann.group("tea", client.Work)
 		e := ann.upload(id, "a.jpg", photo)
@@ -153,12 +153,69 @@ func sidewaysPhoto(width, height int) string {
 	return "\xff\xd8\xff\xe1\x00" + string(rune(len(exif)+2)) + exif + b.String()[2:]
 }
 
+// withoutLocation returns a photo of sidewaysPhoto as its receivers get it.
+func withoutLocation(photo string) string {
+	return strings.Replace(photo, "GPS of home", strings.Repeat("\x00", len("GPS of home")), 1)
+}
+
+// longPhoto returns a square JPEG without metadata, whose pixel data ends with some padding.
+func longPhoto(side int, padding string) string {
+	const end = "\xff\xd9"
+	return withoutLocation(strings.TrimSuffix(sidewaysPhoto(side, side), end)) + strings.ReplaceAll(padding, "\xff", "x") + end
+}
+
+func TestPhotosLoseTheirLocation(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.fileUser("ann")
+		id, motion := ann.group("tea", client.Work), noise(2<<20)+"GPS of a video"
+		photo := sidewaysPhoto(200, 100) + motion
+		want := withoutLocation(sidewaysPhoto(200, 100)) + strings.Repeat("\x00", len(motion))
+		as := func(mediaType string) client.Element {
+			return sure(ann.Conversation(id).Upload(s.ctx, client.Upload{Name: "a.jpg", ContentType: mediaType, Content: strings.NewReader(photo), Size: int64(len(photo))}))
+		}
+		for _, mediaType := range []string{"", "image/png", "image/unheard-of"} {
+			e := as(mediaType)
+			ann.send(id, draftOf(e))
+			s.says("100 200 true", e.Image.Width, e.Image.Height, ann.download(id, e) == want)
+		}
+		exact := as("application/octet-stream")
+		s.says("true true", exact.File != nil, ann.download(id, exact) == photo)
+
+		// A node of an earlier version could not read the command. A later forward has no location.
+		s.recordLevel(state.ReplacedPartsLevel-1, s.nodes[1])
+		s.after(time.Second)
+		old := as("")
+		sent := ann.send(id, draftOf(old))
+		s.recordLevel(state.ReplacedPartsLevel, s.nodes[1])
+		s.after(time.Second)
+		s.says("true true", ann.download(id, old) == photo, ann.download(id, ann.forward(id, id, sent.ID).Elements[0]) == want)
+	})
+}
+
+func TestBucketKeepsNoLocation(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		s, store := &stage{testCluster: c, ctx: t.Context()}, new(memoryS3)
+		name := c.nodes[0].node.cfg.Cluster
+		c.close()
+		store.start(c, name, "live")
+		ann, photo := s.fileUser("ann"), sidewaysPhoto(400, 400)
+		defer c.shut(ann.Client)
+		id := ann.group("tea", client.Work)
+		s.says("true", ann.download(id, ann.upload(id, "a.jpg", photo)) == withoutLocation(photo))
+		var all strings.Builder
+		for _, object := range store.Range {
+			all.WriteString(object.(string))
+		}
+		s.says("true false", strings.Contains(all.String(), withoutLocation(photo)), strings.Contains(all.String(), "GPS"))
+	})
+}
+
 func TestFileMedia(t *testing.T) {
 	play(t, func(s *stage) {
 		ann := s.fileUser("ann")
 		id, photo := ann.group("tea", client.Work), sidewaysPhoto(1600, 800)
 		e := ann.upload(id, "IMG.JPG", photo)
-		s.says("jpeg 800 1600 true", e.Image.Format, e.Image.Width, e.Image.Height, ann.download(id, e) == photo)
+		s.says("jpeg 800 1600 true", e.Image.Format, e.Image.Width, e.Image.Height, ann.download(id, e) == withoutLocation(photo))
 		link, icon := ann.fileLink(id, e), ann.fileLink(id, ann.upload(id, "icon.jpg", sidewaysPhoto(20, 30)))
 		for want, v := range map[string]client.FileVariant{"198 396": link.Thumbnail, "720 1440": link.Large, "30 20": icon.Large} {
 			body := s.fetch(http.MethodGet, v.URL, "").Body.String()
@@ -167,7 +224,7 @@ func TestFileMedia(t *testing.T) {
 		}
 		for _, broken := range []string{"", "no image", photo[:1000]} {
 			e := ann.upload(id, "broken.jpg", broken)
-			s.same([]any{ann.fileLink(id, e).Thumbnail, ann.download(id, e)}, []any{client.FileVariant{}, broken})
+			s.same([]any{ann.fileLink(id, e).Thumbnail, ann.download(id, e)}, []any{client.FileVariant{}, withoutLocation(broken)})
 		}
 		wav := "RIFF\xa4\x3e\x00\x00WAVEfmt \x10\x00\x00\x00\x01\x00\x01\x00\x40\x1f\x00\x00\x40\x1f\x00\x00\x01\x00\x08\x00data\x80\x3e\x00\x00" + noise(16_000)
 		s.says("2 mp4", ann.upload(id, "voice.wav", wav).Audio.Seconds, ann.upload(id, "clip.mp4", "?").Video.Format)
@@ -240,7 +297,7 @@ func TestPermanentFileLinks(t *testing.T) {
 		get := func(query string) *httptest.ResponseRecorder {
 			return s.fetch(http.MethodGet, typed.File.URL+query, "")
 		}
-		s.says("-2 true 198", typed.Type, get("").Body.String() == photo, sure(jpeg.DecodeConfig(get("?imageView/2/w/100/h/100").Body)).Width)
+		s.says("-2 true 198", typed.Type, get("").Body.String() == withoutLocation(photo), sure(jpeg.DecodeConfig(get("?imageView/2/w/100/h/100").Body)).Width)
 		s.settings(`{"files.links.permanent":"none"}`)
 		s.same(get("").Code, http.StatusNotFound)
 		s.settings(on)

@@ -105,7 +105,7 @@ func TestMergedForwards(t *testing.T) {
 func TestForwardedFiles(t *testing.T) {
 	play(t, func(s *stage) {
 		s.settings(`{"files.links.permanent":"https://chat.example.com"}`)
-		edge, photo := s.addEdge(), sidewaysPhoto(200, 200)+noise(1<<20)+"SECRET photo"
+		edge, photo := s.addEdge(), longPhoto(200, noise(1<<20)+"SECRET photo")
 		ann, cal := s.fileUser("ann"), s.fileUser("cal")
 		ben := s.user("ben", func(o *client.Options) { o.Servers = []string{"ws://" + string(edge.id) + ":2"} }) // cannot transfer files
 		tea, cake := ben.group("tea", client.Work, "ann"), ben.group("cake", client.Work, "cal")

@@ -50,6 +50,9 @@ const PeopleEventDetails Tag = 50
 // FileImported is state.File.imported, for the files of imported messages. Format level 23.
 const FileImported Tag = 65
 
+// FinishedParts is state.FinishUpload.Parts, for photos without their location. Format level 24.
+const FinishedParts Tag = 110
+
 // EraseImported is state.Erase.Imported, for a user whom an import erases. Format level 23.
 const EraseImported Tag = 69
 

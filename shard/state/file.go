@@ -29,6 +29,8 @@ const (
 
 	// ShortPartsLevel is the format level from which a part may be shorter than [FileHeader.PartSize].
 	ShortPartsLevel = 23
+	// ReplacedPartsLevel is the format level from which [FinishUpload] may have parts.
+	ReplacedPartsLevel = 24
 )
 
 // Blob is one object in the file store: a part of a file, or a thumbnail.

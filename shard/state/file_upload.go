@@ -1,6 +1,9 @@
 package state
 
 import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -108,12 +111,22 @@ func (c *AddFilePart) apply(t *txn, h *kernel.Header) kernel.Result {
 type FinishUpload struct {
 	FileRef
 	Media FileMedia
+	// Parts, if any, replace the file's parts, and have the same sizes. They are those of a photo without its location.
+	Parts partList
 }
+
+type partList []Blob
+
+func (l *partList) fields(f *fieldCodec) { listField(f, (*[]Blob)(l)) }
 
 func (*FinishUpload) Kind() kernel.Kind        { return kindFinishUpload }
 func (c *FinishUpload) Append(b []byte) []byte { return appendFields(b, c) }
 func (c *FinishUpload) Decode(in *bin.Reader)  { readFields(in, c) }
-func (c *FinishUpload) fields(f *fieldCodec)   { f.values(&c.FileRef, &c.Media) }
+
+func (c *FinishUpload) fields(f *fieldCodec) {
+	taggedField(f, tagged.FinishedParts, &c.Parts)
+	f.values(&c.FileRef, &c.Media)
+}
 
 func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
 	_, file, refused := ownFile(t, c.ID)
@@ -122,8 +135,11 @@ func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
 		return refused
 	case file.Received() < file.Size:
 		return kernel.Refuse(kernel.Invalid, "parts of the file are missing")
+	case len(c.Parts) > 0 && !slices.EqualFunc(c.Parts, file.Parts, func(a, b Blob) bool { return a.Size == b.Size }):
+		return kernel.Refuse(kernel.Invalid, "the new parts have other sizes")
 	case !file.Finished:
 		file.Finished, file.FileMedia = true, c.Media
+		copy(file.Parts, c.Parts)
 		putFile(t, t.Scope, c.ID, file)
 	}
 	return kernel.Result{Data: encodeRow(file)}

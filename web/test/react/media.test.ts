@@ -76,7 +76,7 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
   const draw = (name: string, width = 60, height = 40) =>
     drawPicture(stage.page, name, width, height);
 
-  test("fault 4: photos are scaled and lose their position, unless the user sends the original", async () => {
+  test("fault 4: photos lose their position, and are scaled unless the user sends the original", async () => {
     const [ann, bob] = await stage.group();
     const page = await stage.show(ann);
     const large = located(await draw("24mp.jpg", 6000, 4000), 6);
@@ -114,7 +114,10 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     await original.check();
     await button("Send").click();
     const [unchanged] = filesOf((await messagesOf(bob, 2))[1]!);
-    expect(await contentOf(bob, unchanged!)).toEqual(small.buffer);
+    const full = await contentOf(bob, unchanged!);
+    expect([full.length, full.includes(place), await look(page, full)]).toEqual(
+      [small.buffer.length, false, "40x60 BRWG"],
+    );
     await pick(page, small);
     expect(await original.isChecked()).toBe(false);
   });

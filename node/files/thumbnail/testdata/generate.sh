@@ -43,3 +43,11 @@ heif-enc -q 10 -t 64 "$work/odd.png" -o 151x101.heic
 heif-enc -q 10 sideways.jpg -o sideways.heic
 perl -0777 -pi -e 's/pixi\0/irot\x03/g' sideways.heic # heif-enc cannot rotate, so another property makes room
 ffmpeg -v error -y -i "$work/odd.png" -bitexact 151x101.avif
+
+# Each has a position in EXIF and in XMP, and the word Secret wherever a place can be named.
+dwebp -quiet -resize 8 16 sideways.webp -tiff -o "$work/sideways.tiff"
+for source in sideways.jpg sideways.png sideways.webp sideways.heic 151x101.avif "$work/sideways.tiff"; do
+	cp "$source" "located.${source##*.}"
+done
+exiftool -q -m -overwrite_original -n -EXIF:GPSLatitude=48.8583 -EXIF:GPSLatitudeRef=N -EXIF:GPSAreaInformation=Secret \
+	-XMP:GPSLatitude=48.8583 -XMP:City=Secret -IPTC:City=Secret -Comment=Secret located.*

@@ -6,7 +6,8 @@
 //
 // Invariants:
 //
-//   - A blob is stored before a row names it, and is never overwritten.
+//   - A blob is stored before a row names it, and is never overwritten. When a photo is finished, new parts replace
+//     those that held its metadata.
 //   - Every request reads the row from the shard, with the rights of the user for whom the request's link was made.
 //   - If the file store is an external bucket, a row is deleted only after its blobs are. If the file store is on the
 //     nodes' disks, garbage collection removes the blobs that no row names.

@@ -37,8 +37,9 @@ const (
 	thumbnailBackoff = 250 * time.Millisecond
 )
 
-// Finish completes an upload whose bytes have all arrived. It measures the file's dimensions or duration, and stores
-// its thumbnails. It returns the element that a client puts into a message to send the file.
+// Finish completes an upload whose bytes have all arrived. It removes a photo's location, measures the file's
+// dimensions or duration, and stores its thumbnails. It returns the element that a client puts into a message to send
+// the file.
 func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.Element, error) {
 	file, err := s.load(ctx, r, id)
 	switch {
@@ -47,32 +48,42 @@ func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.El
 	case file.Owner != r.User:
 		return nil, wire.Errorf(wire.CodeForbidden, "", "only the uploader can finish an upload")
 	}
-	return s.finish(ctx, file)
+	return s.finish(ctx, file, false)
 }
 
-func (s *Service) finish(ctx context.Context, file state.FileRow) (*pb.Element, error) {
+// finish leaves the content as it is if `exact` is set.
+func (s *Service) finish(ctx context.Context, file state.FileRow, exact bool) (*pb.Element, error) {
 	switch {
 	case file.Received() < file.Size:
 		return nil, wire.Errorf(wire.CodeInvalid, "", "only %d of %d bytes have arrived: PUT the rest first", file.Received(), file.Size)
 	case file.Finished:
 		return s.element(file), nil
 	}
-	media, err := s.inspect(ctx, file)
-	blobs := (&state.File{FileMedia: media}).Blobs()
-	if err != nil {
-		s.discard(ctx, file, blobs...)
-		return nil, storeError(err)
+	c, imageDeadline := &state.FinishUpload{FileRef: file.FileRef}, time.Now().Add(imageTimeout)
+	var err error
+	if !exact {
+		c.Parts, err = s.stripLocation(ctx, file)
 	}
-	result, err := s.record(ctx, file, &state.FinishUpload{FileRef: file.FileRef, Media: media}, blobs...)
+	if err == nil {
+		if c.Media, err = s.inspect(ctx, file, imageDeadline); err != nil {
+			err = storeError(err)
+		}
+	}
+	uploaded := file.Parts
+	added := without((&state.File{FileMedia: c.Media, Parts: c.Parts}).Blobs(), uploaded)
+	if err != nil {
+		s.discard(ctx, file, added...)
+		return nil, err
+	}
+	result, err := s.record(ctx, file, c, added...)
 	if err != nil {
 		return nil, err
 	}
 	if file.File, err = state.DecodeFile(result.Data); err != nil {
 		return nil, err
 	}
-	if !slices.EqualFunc(file.Thumbnails, blobs, func(t state.Thumbnail, b state.Blob) bool { return t.Name == b.Name }) {
-		s.discard(ctx, file, blobs...) // a concurrent request finished the upload first, with its own thumbnails
-	}
+	// The replaced parts go. So do the added blobs, if a concurrent request has finished the upload first.
+	s.discard(ctx, file, without(slices.Concat(uploaded, added), file.Blobs())...)
 	return s.element(file), nil
 }
 
@@ -92,10 +103,10 @@ func elementKind(file *state.File) string {
 }
 
 // inspect measures a file. On an error, it still returns the thumbnails that it has stored.
-func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMedia, error) {
+func (s *Service) inspect(ctx context.Context, file state.FileRow, imageDeadline time.Time) (state.FileMedia, error) {
 	switch topLevelType(file.File) {
 	case "image":
-		return s.inspectImage(ctx, file)
+		return s.inspectImage(ctx, file, imageDeadline)
 	case "audio", "video":
 		ctx, cancel := context.WithTimeout(ctx, playtimeTimeout)
 		defer cancel()
@@ -111,11 +122,11 @@ func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMe
 	}
 }
 
-// inspectImage returns the dimensions and thumbnails that are ready within imageTimeout. A timeout is not an error. If
+// inspectImage returns the dimensions and thumbnails that are ready by the deadline. A timeout is not an error. If
 // it were, every retry would fail in the same way, and the client would be unable to send the image while the node is
 // overloaded.
-func (s *Service) inspectImage(requestCtx context.Context, file state.FileRow) (state.FileMedia, error) {
-	ctx, cancel := context.WithTimeout(requestCtx, imageTimeout)
+func (s *Service) inspectImage(requestCtx context.Context, file state.FileRow, deadline time.Time) (state.FileMedia, error) {
+	ctx, cancel := context.WithDeadline(requestCtx, deadline)
 	defer cancel()
 	content := s.open(ctx, file, file.Parts)
 	picture, err := thumbnail.MeasureUpright(content)

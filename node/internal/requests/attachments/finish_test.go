@@ -76,7 +76,7 @@ func TestImageIsFinishedWithoutLateThumbnails(t *testing.T) {
 				})
 			})
 			began := time.Now()
-			media, err := s.inspectImage(ctx, file)
+			media, err := s.inspectImage(ctx, file, began.Add(imageTimeout))
 			if took := time.Since(began); !errors.Is(err, c.err) || media.Width != 240 || len(media.Thumbnails) != c.thumbnails || took > imageTimeout {
 				t.Errorf("%s: %+v after %v, want %d thumbnails: %v", name, media, took, c.thumbnails, err)
 			}

@@ -55,6 +55,6 @@ func (s *Service) Import(rw http.ResponseWriter, r *http.Request, app wire.AppID
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), shardclient.RequestTimeout)
 	defer cancel()
-	_, err = s.finish(ctx, file)
+	_, err = s.finish(ctx, file, true) // an import copies history as it was
 	return err
 }
