@@ -197,6 +197,7 @@ var layers = map[string]int{
 	"node/internal/requests/scheduled":          15,
 	"node/internal/requests/finder":             11,
 	"node/internal/requests/search":             12,
+	"node/internal/requests/pushtoken":          15,
 	"node/internal/requests/serverapi":          17,
 	"node/internal/router/cursors":              9,
 	"node/internal/router/peer":                 8,

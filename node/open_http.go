@@ -9,9 +9,12 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/health"
 	"github.com/quorate/quorate/node/internal/listeners/acme"
 	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/requests/pushtoken"
+	"github.com/quorate/quorate/node/internal/requests/serverapi"
 	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/node/lean/leanrest"
 	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/upstream"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/transport"
@@ -91,7 +94,22 @@ func (n *Node) web() WebHandlers {
 // Apart from that API, these are the only routes that a storage node serves to the clients of a keyless edge (a
 // client-only node without app keys). Such an edge can be restricted to certain apps, and each route must enforce that
 // restriction; see package edgescope.
-func (n *Node) appRoutes() []admin.Route { return append(n.serverAPIRoutes(), n.attachmentRoute()) }
+func (n *Node) appRoutes() []admin.Route {
+	return append(n.serverAPIRoutes(), n.attachmentRoute(), n.pushTokenRoute())
+}
+
+// pushTokenRoute returns the route with which a device stops its push notifications without a session.
+func (n *Node) pushTokenRoute() admin.Route {
+	handler := pushtoken.NewHandler(n.table, func(app wire.AppID) push.Register {
+		return push.Register{App: app, Store: n.dispatcher.Shards.Objects()}
+	}, n.env.Wall)
+	serve := http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if err := handler.Serve(rw, r); err != nil {
+			serverapi.WriteError(rw, err)
+		}
+	})
+	return admin.Route{Pattern: pushtoken.Path, Access: admin.Anyone, Handle: httpfront.AllowAnyOrigin(serve).ServeHTTP}
+}
 
 // routes returns all HTTP routes outside LeanCloud's REST API.
 func (n *Node) routes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {

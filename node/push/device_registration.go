@@ -160,6 +160,25 @@ func (r Register) Remove(ctx context.Context, id string) error {
 	return r.remove(ctx, r.installation(id))
 }
 
+// RemoveToken removes the device that any user has registered with a push token, if there is one. It leaves the
+// installations of LeanCloud's SDKs to their own permissions.
+func (r Register) RemoveToken(ctx context.Context, token string) error {
+	if len(token) > maxTokenBytes {
+		return nil
+	}
+	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
+	row, err := r.Store.Holder(ctx, at, "deviceToken", token, by)
+	if err == nil && strings.HasPrefix(object(row.Columns).text("installationId"), registeredPrefix) {
+		at.ID = row.ID
+		condition, _ := json.Marshal(map[string]string{"deviceToken": token}) // never fails
+		err = r.Store.Delete(ctx, at, by, condition)
+	}
+	if errors.Is(err, data.ErrNotFound) || errors.Is(err, data.ErrCondition) {
+		return nil
+	}
+	return err
+}
+
 func (r Register) remove(ctx context.Context, installation string) error {
 	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
 	row, err := r.Store.Holder(ctx, at, "installationId", installation, by)

@@ -44,6 +44,7 @@ import { httpBaseOf } from "./servers.js";
 import { Standing } from "./standing.js";
 import type { Subscription } from "./subscription.js";
 import { keepRefreshed } from "./token-refresh.js";
+import { unregisterPush } from "./unregister-push.js";
 import { requireFields, requireType, validateRequest } from "./validation.js";
 
 /** How long `close` waits for the node to hear of it, and then for the store. */
@@ -116,6 +117,9 @@ export class Client extends Emitter<ClientEvents> {
   readonly #closed = new AbortController();
   readonly #ready = new Deferred<undefined>();
   readonly #token: Options["token"];
+  readonly #address: Pick<Options, "servers" | "app" | "fetch">;
+  /** The push token that `setDevice` has last been given. */
+  #pushToken?: string;
   readonly #running: Promise<void>;
   #stay?: Stay;
   #device = "";
@@ -128,6 +132,8 @@ export class Client extends Emitter<ClientEvents> {
     super();
     this.#token = options.token;
     this.fetch = options.fetch;
+    const { servers, app, fetch } = options;
+    this.#address = { servers, app, fetch };
     const log = logOf(options);
     const { cacheBytes = 32 * 2 ** 20 } = options;
     if (!(cacheBytes >= 0))
@@ -264,6 +270,7 @@ export class Client extends Emitter<ClientEvents> {
       this.#setForeground(!!op.params.foreground);
     else this.#connector.unpark();
     if (op.name === "refreshToken") this.#connector.refetch();
+    if (op.name === "setDevice") this.#pushToken = op.params.token;
     if (op.name === "watchChats") this.#standing.resume.clear();
     const given = { signal: options?.signal, wait: options?.wait };
     const answer = (await (this.#internals.keep?.(op, given) ??
@@ -290,6 +297,9 @@ export class Client extends Emitter<ClientEvents> {
   /**
    * Signs a device out: by default this one, which ends the client. With `others`, it signs out all
    * but that device. Their tokens no longer sign in, and they get no more push notifications.
+   *
+   * A client whose token has expired or is refused cannot do that. It then calls `unregisterPush` if it has
+   * registered a push token, and otherwise fails.
    */
   async signOut(
     which: { device?: string; others?: boolean } = {},
@@ -303,8 +313,17 @@ export class Client extends Emitter<ClientEvents> {
       // The node may close the session before it responds.
       const signedOut =
         isLoginEnded(error) && error.ended === EndReason.SIGNED_OUT;
-      if (!signedOut || !endsThis()) throw error;
+      if (!endsThis()) throw error;
+      if (signedOut) return;
+      const refused = hasCode(this.error, "unauthenticated");
+      if (!refused || !this.#pushToken || which.others) throw error;
+      await this.unregisterPush(this.#pushToken);
     }
+  }
+
+  /** Stops the notifications to a push token. It needs no session, so it works after the client has ended. */
+  unregisterPush(token: string): Promise<void> {
+    return unregisterPush(this.#address, token);
   }
 
   /**

@@ -34,7 +34,7 @@ export interface FetchResponse {
 export type Fetch = (
   url: string,
   init: {
-    method?: "PUT";
+    method?: "PUT" | "POST";
     headers: Record<string, string>;
     body?: Uint8Array<ArrayBuffer>;
     signal?: AbortSignal;

@@ -141,8 +141,8 @@ function Root({
   useReportForeground();
   useReconnect(adapters.network);
   useBadge(adapters.push);
-  useForgetOnSignOut(adapters.push, onError);
-  const pushDenied = usePushToken(adapters.push);
+  useForgetOnSignOut(adapters, onError);
+  const pushDenied = usePushToken(adapters);
   const content = (
     <Direction dir={dir} style={layout.fill}>
       {children}

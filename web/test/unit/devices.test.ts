@@ -1,4 +1,4 @@
-import { EndReason } from "@quorate/client";
+import { EndReason, type Fetch } from "@quorate/client";
 import { expect, test, vi } from "vitest";
 import {
   codes,
@@ -60,6 +60,27 @@ test("signing this device out succeeds if the session closes first, and signing 
     { code: "unauthenticated" },
     { code: "unauthenticated" },
   ]);
+});
+
+test("with an expired token, signing out unregisters the push token, or fails", async () => {
+  let status = 503;
+  const fetch = vi.fn<Fetch>(() =>
+    Promise.resolve(new Response("{}", { status })),
+  );
+  const { client, node, dialled } = await signedIn({ fetch });
+  const device = { id: "phone", service: "fcm", token: "abc" };
+  void outcome(client.call("setDevice", device));
+  await end(node, EndReason.TOKEN_EXPIRED);
+  while (!client.error) await end(await dialled(), EndReason.TOKEN_EXPIRED);
+  await expect(client.signOut()).rejects.toThrow("may still get push");
+  status = 200;
+  await client.signOut();
+  const [url, { body }] = fetch.mock.lastCall!;
+  expect(url).toMatch(/^http.*\/v1\/push\/unregister$/);
+  expect(new TextDecoder().decode(body)).toContain('"token":"abc"');
+  await expect(client.signOut({ device: "laptop" })).rejects.toMatchObject({
+    code: "unauthenticated",
+  });
 });
 
 test("the token is refreshed before it expires, again after a failure, and the new one is used to reconnect", async () => {

@@ -50,7 +50,7 @@ export interface MiniProgramApi {
   request(
     options: {
       url: string;
-      method: "GET" | "PUT";
+      method: "GET" | "PUT" | "POST";
       header: Record<string, string>;
       data?: ArrayBuffer;
       responseType: "arraybuffer";

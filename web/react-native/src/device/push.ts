@@ -2,6 +2,7 @@ import { useSession, useStable } from "@quorate/react/internal";
 import { useEffect, useRef, useState } from "react";
 import {
   PermissionError,
+  type Adapters,
   type PushAdapter,
   type PushToken,
 } from "../adapters.js";
@@ -9,11 +10,14 @@ import { useAdapters } from "../config.js";
 import type { Navigate } from "../route.js";
 import { useIsForeground } from "./foreground.js";
 
+/** Where the registered push token is stored. The adapter may not give it again, as after a denied permission. */
+export const pushTokenKey = "quorate-push-token";
+
 /**
  * Registers the push token at each start and when it changes, and reports whether the user has denied
  * notifications. After a denial or a failure it tries again when the app returns, perhaps from the settings.
  */
-export function usePushToken(push?: PushAdapter): boolean {
+export function usePushToken({ push, storage }: Adapters): boolean {
   const { client, report } = useSession();
   const foreground = useIsForeground();
   const [denied, setDenied] = useState(false);
@@ -25,6 +29,7 @@ export function usePushToken(push?: PushAdapter): boolean {
     if (last?.client === client && last.token === token.token) return;
     registered.current = { client, token: token.token };
     try {
+      await storage?.setItem(pushTokenKey, token.token);
       await client.call("setDevice", {
         ...token,
         id: client.device || "phone",

@@ -1,4 +1,10 @@
-import { Role, type Client, type Conversation } from "@quorate/client";
+import {
+  Role,
+  signToken,
+  type Client,
+  type Conversation,
+  type Fetch,
+} from "@quorate/client";
 import {
   ConversationScreen,
   Messenger,
@@ -24,6 +30,7 @@ import {
   fireGestureHandler,
   getByGestureTestId,
 } from "react-native-gesture-handler/jest-utils";
+import { WebSocket } from "ws";
 import { Cluster } from "../../../test/lib/cluster.js";
 import { place, sample, withPosition } from "../../../test/lib/photos.js";
 import { World, fill, textsIn, unlimited } from "../lib/world.js";
@@ -648,6 +655,34 @@ describe("the phone", () => {
       expect(left()).toEqual(nothing);
     },
   );
+
+  test("stops notifications when it signs out with a refused token, or says that it cannot", async () => {
+    let signOut = () => Promise.resolve();
+    const Spy = () => void (signOut = useSignOut());
+    const unregistered: string[] = [];
+    let ok = false;
+    const fetch: Fetch = (url, { body }) => {
+      if (ok) unregistered.push(url, Buffer.from(body!).toString());
+      return Promise.resolve({ ok, status: ok ? 200 : 503 } as Response);
+    };
+    const { id: app, key } = cluster.app;
+    const options = await world.options("Ann");
+    const token = await signToken({ app, key: `${key}?`, user: options.user });
+    phone.disk.set("quorate-push-token", "earlier");
+    phone.denied.add("notifications");
+    await phone.start(
+      { options: { ...options, token, fetch, WebSocket } },
+      <Spy />,
+    );
+    await expect(signOut()).rejects.toThrow("may still get push");
+    ok = true;
+    await signOut();
+    expect(unregistered).toEqual([
+      expect.stringContaining("/v1/push/unregister"),
+      JSON.stringify({ app, token: "earlier" }),
+    ]);
+    expect([...phone.disk.keys()]).toEqual(["quorate-device"]);
+  });
 
   test("explains denied permissions, and notices a later consent", async () => {
     phone.denied.add("notifications").add("camera");
