@@ -11,6 +11,7 @@ import { getTextEncoding } from "@bufbuild/protobuf/wire";
 import { textOf } from "./content.js";
 import { dateName, isCustomData, isProperties, isTime } from "./field-kinds.js";
 import { file_quorate, type Element, type Message } from "./gen/quorate_pb.js";
+import { parseJson } from "./json.js";
 
 type Fields = Record<string, unknown>;
 
@@ -121,7 +122,7 @@ function toDate(millis?: bigint): Date | undefined {
 /** Returns undefined for data that is not JSON. */
 function parse(data: string | Uint8Array): unknown {
   try {
-    return JSON.parse(
+    return parseJson(
       typeof data === "string" ? data : getTextEncoding().decodeUtf8(data),
     );
   } catch {

@@ -1,5 +1,6 @@
 import { getTextEncoding } from "@bufbuild/protobuf/wire";
 import type { Message } from "./gen/quorate_pb.js";
+import { parseJson, stringifyJson } from "./json.js";
 import type { Params } from "./requests.js";
 import { encodeUtf8 } from "./utf8.js";
 
@@ -43,7 +44,7 @@ export function encodeProperties(
   return Object.fromEntries(
     Object.entries(values).map(([key, value]) => [
       key,
-      encodeUtf8(JSON.stringify(value ?? null)),
+      encodeUtf8(stringifyJson(value ?? null)),
     ]),
   );
 }
@@ -55,7 +56,7 @@ export function decodeProperties(
   return Object.fromEntries(
     Object.entries(properties).map(([key, value]) => [
       key,
-      JSON.parse(getTextEncoding().decodeUtf8(value)),
+      parseJson(getTextEncoding().decodeUtf8(value)),
     ]),
   );
 }

@@ -19,6 +19,7 @@ export {
   typingType,
   type Draft,
 } from "./content.js";
+export { parseJson, stringifyJson } from "./json.js";
 export {
   Conversation,
   type ConversationInput,

@@ -9,6 +9,7 @@ import {
   type Custom,
   type Element,
 } from "./gen/quorate_pb.js";
+import { stringifyJson } from "./json.js";
 import type { AnyName, Params } from "./requests.js";
 import { encodeUtf8 } from "./utf8.js";
 import {
@@ -212,11 +213,15 @@ function convertField(field: DescField, value: unknown, path: string): unknown {
 /** Like `JSON.stringify`, but refuses what that would silently turn into something else, such as a `Map` or `NaN`. */
 function jsonOf(value: unknown, path: string): string {
   try {
-    return JSON.stringify(value, (_, part: unknown) => {
+    return stringifyJson(value, (_, part: unknown) => {
       const type = typeName(part);
       if (type === "Number" && !Number.isFinite(part))
         throw new Error(`it has the number ${Number(part)}`);
-      if (!/^(Object|Array|String|Number|Boolean|Null|Undefined)$/.test(type))
+      if (
+        !/^(Object|Array|String|Number|BigInt|Boolean|Null|Undefined)$/.test(
+          type,
+        )
+      )
         throw new Error(`it has a value of type ${type}`);
       return part;
     });

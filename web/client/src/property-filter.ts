@@ -1,8 +1,9 @@
 import { decodeProperties, encodeProperties } from "./content.js";
+import { stringifyJson } from "./json.js";
 
 /** Returns JSON with sorted keys, so that equal values have equal texts. */
 function canonical(value: unknown): string {
-  return JSON.stringify(value, (_, part: unknown) =>
+  return stringifyJson(value, (_, part: unknown) =>
     part && typeof part === "object" && !Array.isArray(part)
       ? Object.fromEntries(
           Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)),

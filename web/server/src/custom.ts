@@ -1,3 +1,4 @@
+import { parseJson } from "../../client/src/json.js";
 import type { Custom } from "./gen/schemas.js";
 
 type Fields = Record<string, unknown>;
@@ -21,7 +22,7 @@ export function customJson({
             Uint8Array.from(atob(custom), (byte) => byte.charCodeAt(0)),
           )
         : custom?.data;
-    const value: unknown = typeof data === "string" ? JSON.parse(data) : data;
+    const value: unknown = typeof data === "string" ? parseJson(data) : data;
     return isObject(value) ? value : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,5 @@
 import { base64 } from "../../client/src/base64.js";
+import { stringifyJson } from "../../client/src/json.js";
 import { encodeCustom } from "./custom.js";
 import { invalid } from "./error.js";
 import { routes, type RouteName } from "./gen/routes.js";
@@ -78,19 +79,34 @@ export function encode(name: RouteName, request: object): HttpRequest {
   return {
     method: route.method,
     path: `${path}?${query}`.replace(/\?$/, ""),
-    body: route.body ? stringify(encodeCustom(fields, stringify)) : undefined,
+    body: route.body
+      ? stringify(encodeCustom(fields, (data) => stringifyJson(data, toJson)))
+      : undefined,
   };
 }
 
-function stringify(value: unknown): string {
-  return JSON.stringify(value, toJson);
+/** The fields of requests that hold the app's own JSON. */
+const appData = /^(properties|private_properties|set|set_private|filter)$/;
+
+/** Writes a `bigint` as a number in the app's own JSON. Elsewhere the server reads 64-bit integers as strings. */
+function stringify(request: unknown): string {
+  const inAppData = new WeakSet<object>();
+  return stringifyJson(request, function (key, value) {
+    const part = toJson.call(this, key, value);
+    const own = inAppData.has(this);
+    if (part && typeof part === "object") {
+      if (own || appData.test(key)) inAppData.add(part);
+      else inAppData.delete(part);
+    }
+    return typeof part === "bigint" && !own ? String(part) : part;
+  });
 }
 
-/** Writes 64-bit integers and bytes as the server reads them, and refuses numbers that JSON would turn into null. */
+/** Writes bytes as the server reads them, and refuses numbers that JSON would turn into null. */
 function toJson(this: Record<string, unknown>, key: string, value: unknown) {
   const original = this[key]; // before Buffer's toJSON
   if (original instanceof Uint8Array) return base64(original);
   if (typeof value === "number" && !Number.isFinite(value))
     throw invalid(`"${key}" is ${value}, which JSON cannot hold`);
-  return typeof value === "bigint" ? String(value) : value;
+  return value;
 }

@@ -1,3 +1,4 @@
+import { parseJson } from "../../client/src/json.js";
 import { QuorateError, invalid, type ErrorCode } from "./error.js";
 import { Retries, isRetryable, type Limits } from "./retries.js";
 
@@ -194,7 +195,7 @@ function baseUrl(server: string, index: number): string {
 
 function parseObject(text: string): Record<string, unknown> | undefined {
   try {
-    const value: unknown = JSON.parse(text);
+    const value = parseJson(text);
     return value && typeof value === "object" ? { ...value } : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,5 @@
 import { base64 } from "../../client/src/base64.js";
+import { parseJson } from "../../client/src/json.js";
 import { QuorateError, invalid } from "./error.js";
 import {
   verifiers,
@@ -84,7 +85,7 @@ function bytesOf(body: unknown): Uint8Array<ArrayBuffer> {
 
 function parse<Body>(bytes: Uint8Array): Body {
   try {
-    const body = JSON.parse(new TextDecoder().decode(bytes)) as Body;
+    const body = parseJson(new TextDecoder().decode(bytes)) as Body;
     if (typeof (body as { type?: unknown }).type === "string") return body;
   } catch {
     // reported below

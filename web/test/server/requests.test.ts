@@ -382,3 +382,22 @@ test("custom data is sent and read as JSON, and properties stay as they are", as
     set,
   );
 });
+
+test("long integers in the app's own JSON keep their digits", async () => {
+  const conversation = "long-ids";
+  const order = { id: 1234567890123456789n, parts: [-9007199254740993n, 7] };
+  await quorate.createConversation({ id: conversation, properties: { order } });
+  const { properties } = await quorate.getConversation({ conversation });
+  await quorate.updateConversation({
+    conversation,
+    set: { copy: properties!.order, id: order.id },
+  });
+  expect((await quorate.getConversation({ conversation })).properties).toEqual({
+    order,
+    copy: order,
+    id: order.id,
+  });
+  await quorate.sendMessage({ conversation, text: "hi", custom: order });
+  const { messages } = await quorate.history({ conversation });
+  expect(customJson(messages[0]!)).toEqual(order);
+});

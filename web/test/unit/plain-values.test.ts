@@ -8,6 +8,7 @@ import {
   Notify,
   Outbox,
   ProfileSchema,
+  decodeProperties,
   encodeProperties,
   file_quorate,
   fromPlain,
@@ -173,6 +174,28 @@ test("accessors decode once, and do not throw", () => {
   expect(
     withAccessors({ ...chat, properties: undefined }).propertiesJson,
   ).toEqual({});
+});
+
+test("long integers keep their digits", async () => {
+  const json =
+    '{"id":9007199254740993,"list":[-18446744073709551615,9007199254740991,0.12345678901234568,1e+21],"text":"~7 \\" 9007199254740993"}';
+  const { order } = withAccessors(
+    create(ChatSchema, { properties: { order: bytes(json) } }),
+  ).propertiesJson!;
+  expect(order).toStrictEqual({
+    id: 9007199254740993n,
+    list: [-18446744073709551615n, 2 ** 53 - 1, 0.12345678901234568, 1e21],
+    text: '~7 " 9007199254740993',
+  });
+  const written = { order: bytes(json), id: bytes("9007199254740993") };
+  const set = { order, id: 9007199254740993n };
+  expect(encodeProperties(set)).toEqual(written);
+  expect(decodeProperties(written)).toEqual(set);
+  const { node, tea } = await signedIn();
+  void tea.call("updateConversation", { set });
+  expect((await node.one("updateConversation")).op.value).toMatchObject({
+    set: written,
+  });
 });
 
 test("accessors change no comparison and no copy", () => {

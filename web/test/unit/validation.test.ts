@@ -57,7 +57,7 @@ test.for<[string, unknown, string]>([
     { properties: new Map([["a", 1]]) },
     "must be an object",
   ],
-  ["createConversation", { properties: { a: 1n } }, "of type BigInt"],
+  ["createConversation", { properties: { a: Symbol() } }, "of type Symbol"],
   ["setProfile", { properties: { a: new Set() } }, "set[a] must be JSON"],
   ["setProfile", { properties: { a: undefined } }, '"unset"'],
   ["setNotify", { until: new Date("soon") }, "is an invalid Date"],

@@ -1,4 +1,4 @@
-import { ChatList, type Chat } from "@quorate/client";
+import { ChatList, parseJson, stringifyJson, type Chat } from "@quorate/client";
 import { useCallback, useSyncExternalStore } from "react";
 import type { Pages } from "../pages.js";
 import { useSession } from "../provider.js";
@@ -17,11 +17,11 @@ export function useFilteredChats(
   properties: ChatProperties,
 ): Omit<Pages<Chat>, "reload" | "error"> {
   const { client, report } = useSession();
-  const filter = JSON.stringify(properties);
+  const filter = stringifyJson(properties);
   const list = useResource(
     useCallback(() => {
       const list = new ChatList(client, {
-        properties: JSON.parse(filter) as ChatProperties,
+        properties: parseJson(filter) as ChatProperties,
       });
       list.on("error", report);
       return list;
