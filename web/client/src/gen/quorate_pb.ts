@@ -2451,9 +2451,9 @@ export const DestroyConversationSchema: GenMessage<DestroyConversation> = /*@__P
  * AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are
  * listed in "skipped".
  *
- * With the app setting "conversation.adders" at "unblocked", a user who has blocked the caller is skipped with
- * "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a
- * unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
+ * A user who has blocked the caller is skipped with "forbidden", here and in a creation, which reveals the block. Adding
+ * only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still
+ * add them, and they can join by themselves.
  *
  * @generated from message quorate.v1.AddMembers
  */
@@ -3167,8 +3167,7 @@ export type PushOptions = Message$1<"quorate.v1.PushOptions"> & {
 
   /**
    * Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have
-   * created the channel. It has up to 64 letters, digits, dots, dashes and underscores. With the setting
-   * "push.verified_sender", a user's channel is ignored.
+   * created the channel. It has up to 64 letters, digits, dots, dashes and underscores. A user's channel is ignored.
    *
    * @generated from field: string channel = 7;
    */
@@ -13835,7 +13834,7 @@ export const KindSchema: GenEnum<Kind> = /*@__PURE__*/
  */
 export enum Join {
   /**
-   * the default of the kind or preset; for a basic conversation, the app setting "conversation.join"
+   * the default of the kind or preset; a basic conversation is by invitation, unless the app setting "conversation.join" is "anyone"
    *
    * @generated from enum value: JOIN_UNSPECIFIED = 0;
    */
@@ -14709,7 +14708,7 @@ export enum EndReason {
   DEVICE_LIMIT = 4,
 
   /**
-   * the app ends sessions with their tokens; "unauthenticated"
+   * a session ends with its token; "unauthenticated"
    *
    * @generated from enum value: END_REASON_TOKEN_EXPIRED = 5;
    */
