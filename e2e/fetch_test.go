@@ -101,7 +101,9 @@ func TestFetchIsKilled(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(source, "classes/Post.jsonl"), []byte(posts.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c.Run(nil, "app", "import", source)
+	schemas := filepath.Join(dir, "schemas")
+	writeOpenPermissions(t, schemas, "Post")
+	c.Run(nil, "app", "import", source, schemas)
 
 	network := &trouble{c: c}
 	front := httptest.NewServer(network)

@@ -33,9 +33,11 @@ func (w *world) askData(note noteFunc) {
 		}
 		return answer
 	}
-	for _, class := range []string{"_User", "_Role", "_Permission", "_Installation", "Note"} {
+	for _, class := range []string{"_User", "_Role", "_Installation", "Note"} {
 		ask(class, "GET", "/1.1/classes/"+class+"?returnACL=true", nil)
 	}
+	// The upgrade of the app stores rules for the other classes meanwhile.
+	ask("_Permission", "GET", "/1.1/classes/_Permission?returnACL=true&where="+url.QueryEscape(`{"objectId":"Note"}`), nil)
 	ask("login", "POST", "/1.1/login", map[string]any{"username": "ann", "password": "secret-ann"})
 	likes := `{"$relatedTo":{"object":{"__type":"Pointer","className":"Note","objectId":"` + w.Names["note"] + `"},"key":"likes"}}`
 	ask("likes", "GET", "/1.1/classes/_User?where="+url.QueryEscape(likes), nil)

@@ -176,7 +176,16 @@ func writeObjects(t *testing.T, dir string) (fetched, exported string, people in
 	}
 	files["fetched/classes/Post.jsonl"], files["exported/_User.0.jsonl"] = posts.String(), users.String()
 	writeTree(t, dir, files)
+	writeOpenPermissions(t, filepath.Join(dir, "exported"), "Post", "_User", "_File")
 	return filepath.Join(dir, "fetched"), filepath.Join(dir, "exported"), people
+}
+
+// writeOpenPermissions writes the schema export of classes that have LeanCloud's default permissions.
+func writeOpenPermissions(t *testing.T, dir string, classes ...string) {
+	t.Helper()
+	for _, class := range classes {
+		writeTree(t, dir, map[string]string{class + "_permissions.json": `{"create":{"*":true},"get":{"*":true}}`})
+	}
 }
 
 func writeTree(t *testing.T, dir string, files map[string]string) {
@@ -210,6 +219,7 @@ func TestSourcesCompleteEachOther(t *testing.T) {
 			"exported/_User.0.jsonl":        own(`#filetype:JSON-streaming {"type":"Class","class":"_User"}` + "\n" + `{"objectId":"ann#N","username":"ann#N","sessionToken":"session#N",TIMES}`),
 			"exported/Diary.0.jsonl":        own(`#filetype:JSON-streaming {"type":"Class","class":"Diary"}` + "\n" + `{"objectId":"d#N","text":"private","ACL":{"ann#N":{"read":true}},TIMES}`),
 		})
+		writeOpenPermissions(t, filepath.Join(dir, "exported"), "Diary", "_User", "_File")
 		paths := []string{filepath.Join(dir, order[0]), filepath.Join(dir, order[1])}
 		c.Run(nil, "app", "import", paths[0], paths[1])
 		if out, err := c.Try(nil, "app", "import", paths[0], paths[1], "--verify"); err != nil {

@@ -83,7 +83,11 @@ func inParallel(n, workers int, do func(i int)) {
 
 // create makes n objects, and returns their ids. A # in the body is the object's number.
 func (l *limitsRun) create(path string, n int, body string) []string {
-	const bytesInFlight = 512 << 10 // on a busy machine, a longer queue makes the last requests time out
+	const bytesInFlight = 512 << 10                                // on a busy machine, a longer queue makes the last requests time out
+	if class, ok := strings.CutPrefix(path, "/1.1/classes/"); ok { // clients use what the master key creates
+		const open = `{"create":{"*":true},"find":{"*":true},"get":{"*":true},"update":{"*":true},"delete":{"*":true}}`
+		l.must(call{method: http.MethodPut, path: "/1.1/classes/_Permission/" + class, body: open, master: true})
+	}
 	ids := make([]string, n)
 	inParallel(n, min(64, 1+bytesInFlight/len(body)), func(i int) {
 		made := l.must(call{method: http.MethodPost, path: path, body: strings.ReplaceAll(body, "#", fmt.Sprint(i)), master: true})

@@ -120,6 +120,9 @@ func (c *appImportCmd) connect(e *env, o *importer.Options, h *importer.HistoryO
 		return err
 	}
 	o.Send, h.IDMap = p.bringIn(), cmp.Or(h.IDMap, defaultIDMap(p.App))
+	if c.App == "" {
+		o.CheckApp = func(dir, app string) error { return checkTargetApp(dir, app, p.App, "--app") }
+	}
 	if o.Upload, err = p.uploads(); err != nil {
 		return err
 	}
@@ -128,6 +131,14 @@ func (c *appImportCmd) connect(e *env, o *importer.Options, h *importer.HistoryO
 	}
 	e.say("target: app %s at %s", p.App, strings.Join(p.Servers, ", "))
 	return nil
+}
+
+// checkTargetApp refuses to import one app's directory into another that only the profile names.
+func checkTargetApp(dir, app, target, flag string) error {
+	if app == target {
+		return nil
+	}
+	return misused("%s holds the app %q, and the profile's app is %q: name the target with %s or QUORATE_APP, and set its QUORATE_MASTER_KEY", dir, app, target, flag)
 }
 
 func (c *appImportCmd) importLeanCloud(ctx context.Context, e *env, o importer.Options) (err error) {
@@ -163,6 +174,8 @@ func (c *appImportCmd) outcome(e *env, report *importer.Report) error {
 		}
 		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")
 		return nil
+	case report.Complete() && report.Mode == importer.Take && len(report.Ungranted) > 0:
+		return fmt.Errorf("the rows are imported, but these classes have no permissions yet: %s. Grant them with the commands above, or add the schema export", strings.Join(report.Ungranted, ", "))
 	case report.Complete():
 		return nil
 	case n == 1:

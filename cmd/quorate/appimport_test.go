@@ -132,3 +132,27 @@ func TestImportWarnsOfFilesWithoutContents(t *testing.T) {
 		}
 	}
 }
+
+func TestImportFailsUntilClassesAreGranted(t *testing.T) {
+	if err := new(appImportCmd).outcome(nil, &importer.Report{Ungranted: []string{"Order"}}); err == nil || !strings.Contains(err.Error(), "no permissions yet: Order") {
+		t.Error(err)
+	}
+}
+
+func TestImportChecksTheProfilesApp(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv("QUORATE_PROFILE", filepath.Join(dir, "profile.json"))
+	if err := os.WriteFile(os.Getenv("QUORATE_PROFILE"), []byte(`{"servers":["http://127.0.0.1:1"],"app":"mine"}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for named, refused := range map[string]bool{"": true, "mine": false} {
+		var o importer.Options
+		c := &appImportCmd{connection: connection{App: named}}
+		if err := c.connect(&env{stderr: new(bytes.Buffer)}, &o, &importer.HistoryOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		if got := o.CheckApp != nil && o.CheckApp("backup", "other") != nil && o.CheckApp("backup", "mine") == nil; got != refused {
+			t.Errorf("with --app=%q, refused is %v", named, got)
+		}
+	}
+}

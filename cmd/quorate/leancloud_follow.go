@@ -51,6 +51,11 @@ func (c *leancloudFollowCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return misused("%s", strings.NewReplacer("--server", "--target-server", "--app", "--target-app").Replace(err.Error()))
 	}
+	if c.TargetApp == "" {
+		if err := checkTargetApp(c.Dir, c.App, target.App, "--target-app"); err != nil {
+			return err
+		}
+	}
 	f := &follower{env: e, json: c.JSON, importCommand: c.importCommand()}
 	if f.imports, err = (&appImportCmd{Parallel: 4, Patience: c.RetryTimeout, AddOnly: c.AddOnly}).options(); err != nil {
 		return err
@@ -165,6 +170,9 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 func (f *follower) noteImport(s *followStatus, m *leancloud.Manifest, report *importer.Report, err error) {
 	if report != nil {
 		s.count(report)
+		if len(report.Ungranted) > 0 {
+			f.say("These classes have no permissions until LeanCloud's next schema export, or until you grant them: %s", strings.Join(report.Ungranted, ", "))
+		}
 		if lines := importFileHosts(report); lines != nil {
 			f.say("%s", safe(strings.Join(lines, "\n"), "\n"))
 		}

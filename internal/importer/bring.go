@@ -45,6 +45,8 @@ type Options struct {
 	// Left receives each line that was rejected, or imported only in part. The report has only the first ones.
 	// It may be called concurrently.
 	Left func(Remark)
+	// CheckApp may refuse a fetched directory, by the id of its app, before anything is sent. Default: all are accepted.
+	CheckApp func(dir, app string) error
 	// Reading supplies what files do not say about themselves, such as their class.
 	Reading source.Options
 	// ConfirmDeletions allows an unusual loss of up to so many deleted and overwritten rows.
@@ -215,7 +217,7 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if err := r.rows(ctx); err != nil {
 		return r.report, err
 	}
-	r.report.Gaps = r.gaps.result()
+	r.report.Gaps, r.report.Ungranted = r.gaps.result(), r.gaps.withAccess(classes.AccessClosed, classes.AccessOpen)
 	if r.report.Unique, err = BuildIndexes(ctx, o); err != nil {
 		return r.report, err
 	}
@@ -240,7 +242,15 @@ func (r *run) rows(ctx context.Context) error {
 			return err
 		}
 	}
-	return r.eachFile(func(ledgerID) bool { return true }, func(s *opened, f *source.File, name string) error { return r.file(ctx, s, f, name) })
+	rules := ledgerID{loader.Objects, classes.PermissionClass}
+	send := func(s *opened, f *source.File, name string) error { return r.file(ctx, s, f, name) }
+	if err := r.eachFile(func(id ledgerID) bool { return id == rules }, send); err != nil {
+		return err
+	}
+	if err := r.prepareClasses(ctx); err != nil {
+		return err
+	}
+	return r.eachFile(func(id ledgerID) bool { return id != rules }, send)
 }
 
 // eachFile visits the files of the wanted parts, in the order of the stages.

@@ -9,7 +9,7 @@ import (
 )
 
 // Gap is data that the app had at LeanCloud, or may have had, and that is missing from all sources. A gap does not
-// make an import incomplete.
+// make an import incomplete, but see [Report.Ungranted].
 type Gap struct {
 	What    string   `json:"what"`
 	Names   []string `json:"names"`          // classes, relations or parts of a fetch; or the keys of the first 1,000 files
@@ -35,7 +35,7 @@ const (
 
 var gapAdvice = map[string]Gap{ //nolint:gochecknoglobals // a table
 	gapPermissions: {
-		Effect: "Anybody with the app key can %s, unless an ACL or a rule set here forbids it. Columns that LeanCloud hid are visible.",
+		Effect: "They were open here before this import, so anybody with the app key can %s, unless an ACL forbids it. Columns that LeanCloud hid are visible.",
 		Remedy: "Add the schema export, or close this and then grant what your clients need.",
 	},
 	gapACLs: {
@@ -92,6 +92,24 @@ func explainAccess(what string, found Gap, restricted bool) Gap {
 	if slices.Contains(gap.Names, classes.InstallationClass) {
 		gap.Effect += " Whoever knows an installation's id can also change it, which devices need for push."
 	}
-	gap.Command = fmt.Sprintf("for class in %s; do %s; done", strings.Join(gap.Names, " "), putCommand("classes/_Permission/$class", rules))
+	gap.Command = rulesCommand(gap.Names, rules)
 	return gap
+}
+
+// explainClosed describes classes that wait for their permissions, and adds the command that grants them.
+func explainClosed(names []string, restricted bool) Gap {
+	const admins = `{"role:admin":true}`
+	gap := Gap{What: gapPermissions, Names: names, Effect: "These classes admit only the master key."}
+	rules := fmt.Sprintf(`{"create":%s,"find":%[1]s,"get":%[1]s,"update":%[1]s,"delete":%[1]s}`, admins)
+	if restricted {
+		gap.Effect, rules = "Sign-up, login, uploads and push work, but clients cannot read other users, files or installations, also by include.", `{"get":`+admins+`}`
+	}
+	gap.Remedy = `Add the schema export, or grant each class what it had, and list the columns that LeanCloud hid in "hidden". ` +
+		`In place of ` + admins + `, {"*":true} admits everybody, {"onlySignInUsers":true} all users, and {} nobody.`
+	gap.Command = rulesCommand(names, rules)
+	return gap
+}
+
+func rulesCommand(names []string, rules string) string {
+	return fmt.Sprintf("for class in %s; do %s; done", strings.Join(names, " "), putCommand("classes/_Permission/$class", rules))
 }

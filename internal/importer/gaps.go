@@ -19,7 +19,8 @@ import (
 )
 
 // gapFinder finds the data that is missing from all sources of an import, so one source can fill the gaps of another.
-// It does not query the cluster, which may have more from an earlier import. Only the goroutine that reads the
+// Except for permissions, it does not ask the cluster, which may have more from an earlier import.
+// Only the goroutine that reads the
 // sources uses it.
 type gapFinder struct {
 	set  *source.Set
@@ -28,7 +29,9 @@ type gapFinder struct {
 	parts      map[string]bool // parts that a source has, and that no fetch marks as incomplete
 	joins      map[string]bool // CLASS.COLUMN of relations that have a file of their own
 	unfinished []string        // incomplete parts of fetches
-	allRules   bool            // a class without permissions had none in the source either
+
+	named  map[string][]string       // the rules in a cluster's rows of _Permission, by class
+	access map[string]classes.Access // of the classes whose permissions no source has
 
 	rows      map[string]bool      // classes that have rows
 	relations map[string]bool      // CLASS.COLUMN
@@ -68,6 +71,7 @@ func newGapFinder(set *source.Set, left func(Remark)) *gapFinder {
 	g := &gapFinder{
 		set: set, left: left, parts: map[string]bool{}, joins: map[string]bool{}, rows: map[string]bool{},
 		relations: map[string]bool{}, acls: map[string]*coverage{}, missing: newNames(),
+		named: map[string][]string{}, access: map[string]classes.Access{},
 	}
 	for _, s := range set.Sources {
 		for _, e := range s.Entries {
@@ -81,7 +85,6 @@ func newGapFinder(set *source.Set, left func(Remark)) *gapFinder {
 }
 
 func (g *gapFinder) addEntry(m *leancloud.Manifest, e *source.Entry) {
-	g.allRules = g.allRules || e.Schema && e.Part == "" && hasFetched(m, "export/schema")
 	switch {
 	case e.Part == relationsPart && e.Relation() != "":
 		g.joins[e.Relation()] = true
@@ -100,7 +103,6 @@ func (g *gapFinder) addEntry(m *leancloud.Manifest, e *source.Entry) {
 }
 
 func (g *gapFinder) addManifest(m *leancloud.Manifest) {
-	g.allRules = g.allRules || isOfCluster(m)
 	for name, p := range m.Parts {
 		ownGap := strings.HasPrefix(name, "export/") || slices.Contains([]string{"files", schemasName, messagesPart, roleMembersPart, relationsPart}, name)
 		if hasFetched(m, name) {
@@ -146,6 +148,9 @@ func (s *sender) observeGaps(f *source.File, i *item) {
 func (g *gapFinder) observe(f *source.File, i *item) {
 	m, e := f.Manifest(), f.Entry()
 	g.rows[e.Class] = true
+	if e.Class == classes.PermissionClass {
+		g.named[i.key] = keysOf(i.text)
+	}
 	if c := g.acls[e.Class]; c != nil {
 		c.add(i.key, hasACLs(m, e) || hasColumn(i.text, "ACL"))
 	}
@@ -221,30 +226,25 @@ func (g *gapFinder) result() []Gap {
 // accessGaps returns the missing permissions and ACLs. If restricted is set, it covers the classes that have
 // restrictive defaults, and otherwise all other classes.
 func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted bool) []Gap {
-	var rules, acls Gap
-	for _, class := range g.servedClasses() {
-		s := cmp.Or(schemas[class], &source.Schema{})
-		if s.Closed || restricted != slices.Contains([]string{classes.UserClass, files.Class, classes.InstallationClass}, class) {
-			continue
-		}
-		if s.Permissions == nil && !g.allRules && !g.rows[classes.PermissionClass] {
-			rules.Names = append(rules.Names, class)
-		}
-		if c := g.acls[class]; c != nil && c.missing > 0 {
+	only := func(names []string) []string {
+		return slices.DeleteFunc(names, func(class string) bool {
+			return restricted != slices.Contains([]string{classes.UserClass, files.Class, classes.InstallationClass}, class)
+		})
+	}
+	var acls Gap
+	for _, class := range only(slices.Sorted(maps.Keys(g.acls))) {
+		if c := g.acls[class]; c.missing > 0 && classes.Served(class) && !cmp.Or(schemas[class], &source.Schema{}).Closed {
 			acls.Names, acls.Rows = append(acls.Names, class), acls.Rows+c.missing
 		}
 	}
-	return []Gap{explainAccess(gapPermissions, rules, restricted), explainAccess(gapACLs, acls, restricted)}
+	return []Gap{
+		explainClosed(only(g.withAccess(classes.AccessClosed)), restricted),
+		explainAccess(gapPermissions, Gap{Names: only(g.withAccess(classes.AccessOpen, classes.AccessAssumed))}, restricted),
+		explainAccess(gapACLs, acls, restricted),
+	}
 }
 
-// servedClasses returns the classes that clients can access. It includes empty classes, because clients can add
-// objects to them.
-func (g *gapFinder) servedClasses() []string {
-	all := maps.Clone(g.rows)
-	for part := range g.parts {
-		if class, ok := strings.CutPrefix(part, anyClass); ok && !strings.HasPrefix(class, "_") && !strings.Contains(class, "~") {
-			all[class] = true
-		}
-	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(class string) bool { return !classes.Served(class) || class == classes.PermissionClass })
+// withAccess returns the classes whose permissions no source has, and that are in one of these states.
+func (g *gapFinder) withAccess(states ...classes.Access) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.access)), func(class string) bool { return !slices.Contains(states, g.access[class]) })
 }

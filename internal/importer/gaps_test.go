@@ -28,7 +28,7 @@ func TestGaps(t *testing.T) {
 		for name, text := range pages {
 			more["classes/"+name] = text
 		}
-		more["manifest.json"] = fmt.Sprintf(`{"format":1,"revision":1,"origin":%q,"parts":{%s}}`, origin, strings.Join(parts, ","))
+		more["manifest.json"] = fmt.Sprintf(`{"format":1,"revision":1,"ended":true,"origin":%q,"parts":{%s}}`, origin, strings.Join(parts, ","))
 		return more
 	}
 	const member = `{"owningId":"r","relatedId":"u"}`

@@ -30,6 +30,11 @@ func (r *run) list(from *source.Source) error {
 	if s.Uploads == 0 && s.Torn == nil && !slices.ContainsFunc(s.Entries, hasData) {
 		return nothingIn(from)
 	}
+	if s.Manifest != nil && s.Manifest.App != "" && r.CheckApp != nil {
+		if err := r.CheckApp(s.Path, s.Manifest.App); err != nil {
+			return Final(err)
+		}
+	}
 	for _, e := range s.Entries {
 		r.listEntry(s, e)
 	}
@@ -103,7 +108,7 @@ func (r *run) fetched(s *opened) {
 	r.report.App = s.Manifest.App
 	if s.Manifest.Revision == 0 {
 		r.Say("WARNING: %s was fetched by an earlier version, which took no ACLs, class permissions or relations from LeanCloud. "+
-			"Objects are open to all unless another source has those: fetch into it again, and import it again.", s.Path)
+			"Objects lose their protection unless another source has those: fetch into it again, and import it again.", s.Path)
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Manifest.Parts)) {
 		m := s.Manifest.Parts[name]

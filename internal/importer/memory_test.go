@@ -118,7 +118,7 @@ func TestMemoryOfEarlierRules(t *testing.T) {
 		_, err := In(t.Context(), Options{Paths: []string{dir}, Memory: memory, Send: func(_ context.Context, b *loader.Batch) (*loader.Answer, error) {
 			mu.Lock()
 			defer mu.Unlock()
-			if len(b.Items) == 0 {
+			if len(b.Items) == 0 || b.Part == loader.Schemas { // every run sends those
 				return &loader.Answer{Place: "here", Revision: step.first}, nil
 			}
 			for range b.Items {

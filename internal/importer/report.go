@@ -26,6 +26,8 @@ type Report struct {
 	Unserved []Unserved `json:"unserved,omitempty"` // features that the data shows, ordered by class
 
 	Gaps []Gap `json:"gaps,omitempty"` // what no source has
+	// Ungranted are the classes whose permissions neither the sources nor the cluster have.
+	Ungranted []string `json:"ungranted,omitempty"`
 
 	// FileHosts are up to 20 hosts that the URLs of imported files lead to, and that the cluster does not serve.
 	FileHosts []string `json:"fileHosts,omitempty"`

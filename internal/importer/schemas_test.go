@@ -28,6 +28,7 @@ func TestOrder(t *testing.T) {
 	})
 	want := []string{
 		`schemas  {"class":"Post","schema":{"mail":{"type":"String","hidden":true}},"permissions":{"find":{"*":false}},"exported":true}`,
+		`schemas  {"class":"Post","named":["find"],"unnamed":"open"}`, `schemas  {"class":"_File","unnamed":"unknown"}`,
 		`objects _File {"objectId":"f"}`, `objects Post {"objectId":"p"}`, `objects Post {"objectId":"p","ACL":{}}`, `role-members  {"role":"r"}`,
 		`relations  {"class":"Post","objectId":"p","key":"likes","item":{"objectId":"u"}}`,
 		`relations  {"class":"Post","item":{"objectId":"v"},"key":"likes","objectId":"p"}`,
@@ -101,7 +102,7 @@ func TestGuessedTypes(t *testing.T) {
 	fetched := write(t, map[string]string{"manifest.json": goodManifest, "schemas.jsonl": `{"class":"Post","item":{"n":{"type":"Number"}}}`, "classes/Post.jsonl": `{"objectId":"p"}`})
 	var got string
 	_, err := In(t.Context(), Options{Paths: []string{fetched}, Parallel: 1, Send: afterProbe(func(_ context.Context, b *loader.Batch) (*loader.Answer, error) {
-		if b.Part == loader.Schemas {
+		if b.Part == loader.Schemas && got == "" {
 			got = string(b.Items[0])
 		}
 		return &loader.Answer{Added: len(b.Items)}, nil

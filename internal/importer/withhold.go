@@ -14,7 +14,7 @@ import (
 )
 
 // missingRules tracks the classes whose permissions or column rules have not been imported. Their rows are skipped,
-// because a class without rules is open to everybody who has the app key.
+// because the rules that the class has here may admit more clients, or show more columns.
 type missingRules struct {
 	set *source.Set
 

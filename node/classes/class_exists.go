@@ -18,6 +18,10 @@ const usedClass = "_UsedClass"
 // ErrNewClass is returned when a client creates an object in a class that does not exist: see [Visit.NoNewClasses].
 var ErrNewClass = errors.New("creating a class needs the master key, or the setting class.creators=anyone")
 
+// errNoClass is the result of checking a client's permission in a class that does not exist. The caller must act as if
+// the class had no objects.
+var errNoClass = fmt.Errorf("%w", data.ErrNotFound)
+
 // Exists reports whether a class has rules (such as permissions), has objects, or ever had objects. It ignores ACLs, so
 // it can return true even if the caller is not allowed to read any of the objects.
 func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, error) {
@@ -34,25 +38,52 @@ func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, err
 	return err == nil && len(found.Objects) > 0, err
 }
 
-// requireClass refuses a class that does not exist, unless the caller is allowed to create the class. If the class
-// exists, requireClass stores a marker for it (see [usedClass]). Later checks then read only the marker, at most once
-// per rulesTTLMillis. A refusal is not cached, so a newly created class works at once on every node.
-func (c *Classes) requireClass(ctx context.Context, v *Visit, class string) error {
-	if !v.NoNewClasses || v.By.Node || class[0] == '_' { // system classes always exist
-		return nil
-	}
+// known is [Classes.Exists] with a cache. If the class exists, known stores a marker for it (see [usedClass]). Later
+// checks then read only the marker, at most once per rulesTTLMillis. A missing class is not cached, so a newly created
+// class works at once on every node.
+func (c *Classes) known(ctx context.Context, v *Visit, class string) (bool, error) {
 	if _, cached := c.cache.get(data.Place{App: v.App, Class: usedClass, ID: class}, c.millis()); cached {
-		return nil
+		return true, nil
 	}
 	exists, err := c.Exists(ctx, v, class)
+	if exists {
+		c.keepClass(ctx, v, class)
+	}
+	return exists, err
+}
+
+// requireClass refuses a class that does not exist, unless the caller is allowed to create the class.
+func (c *Classes) requireClass(ctx context.Context, v *Visit, class string) error {
+	if !v.NoNewClasses || v.By.Node || !isOwn(class) { // system classes always exist
+		return nil
+	}
+	exists, err := c.known(ctx, v, class)
+	if err == nil && !exists {
+		return fmt.Errorf("class %s does not exist: %w", class, ErrNewClass)
+	}
+	return err
+}
+
+// createClass runs before the save of a new object that [Classes.Admit] has accepted. If a client's save creates the
+// class, it stores open permissions, as LeanCloud does. They are stored only if the class has no rules object, which an
+// import creates before its first row. So of a client and an import that race, only one creates the class.
+func (c *Classes) createClass(ctx context.Context, v *Visit, class string) error {
+	if v.Outdated {
+		return c.keepOpen(ctx, v, class)
+	}
+	err := c.may(ctx, v, class, OpCreate)
+	if !errors.Is(err, errNoClass) || v.NoNewClasses {
+		return err
+	}
+	err = assume(ctx, c.store, v.App, class, func(a *assumer) bool {
+		a.ByClient = true
+		a.openRest(class)
+		return a.old.Version == 0
+	})
 	if err != nil {
 		return err
 	}
-	if !exists {
-		return fmt.Errorf("class %s does not exist: %w", class, ErrNewClass)
-	}
-	c.keepClass(ctx, v, class)
-	return nil
+	return c.may(ctx, v, class, OpCreate)
 }
 
 // Declare makes a class exist without objects or rules.

@@ -41,6 +41,12 @@ type Visit struct {
 
 	NoNewClasses bool // only the master key may create the first object of a class
 
+	// Moved means that the app came from LeanCloud, so system classes have LeanCloud's default permissions.
+	Moved bool
+	// Outdated means that an earlier release created the app, and its upgrade is pending. All classes then have
+	// LeanCloud's default permissions.
+	Outdated bool
+
 	// Owner is the user who replaces the placeholder _owner in a default ACL. If Owner is empty, By.User replaces the
 	// placeholder. Owner is separate from By because a request with the master key can also have a user's session.
 	Owner string
@@ -96,6 +102,9 @@ func (c *Classes) Create(ctx context.Context, v *Visit, class string, columns ma
 	if err == nil {
 		changes, err = edits.Apply(changes)
 	}
+	if err == nil {
+		err = c.createClass(ctx, v, class)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -124,6 +133,11 @@ func (c *Classes) Change(ctx context.Context, v *Visit, at data.Place, columns m
 	}
 	if ctx, err = c.BeforeWrite(ctx, v, &Pending{Place: at, Write: data.Updated, By: v.By, Changes: changes, Condition: condition}); err != nil {
 		return nil, err
+	}
+	if at.Class == PermissionClass { // saving its rules may create a class
+		if err := c.keepOpen(ctx, v, at.ID); err != nil {
+			return nil, err
+		}
 	}
 	o, err := c.save(ctx, &data.Save{Place: at, By: v.By, Changes: changes, Where: condition})
 	if errors.Is(err, data.ErrNotFound) && len(condition) == 0 && c.isDeletedDeviceRow(ctx, at, columns) {
@@ -203,19 +217,33 @@ func (c *Classes) Get(ctx context.Context, v *Visit, at data.Place) (*data.Objec
 
 // Find searches a class. The query may contain subqueries on other classes.
 func (c *Classes) Find(ctx context.Context, v *Visit, s *data.Search) (*data.Found, error) {
-	if err := c.may(ctx, v, s.Class, OpFind); err != nil {
+	find, err := c.finder(ctx, v, s.Class)
+	if err != nil {
 		return nil, err
 	}
 	search := *s
 	search.App, search.By = v.App, v.By
-	var err error
 	if search.Where, err = c.Resolve(ctx, v, s.Class, s.Where); err != nil {
 		return nil, err
 	}
 	if err := c.mayQuery(ctx, v, &search); err != nil {
 		return nil, err
 	}
-	return c.store.Find(ctx, &search)
+	return find(ctx, &search)
+}
+
+// finder returns the function that searches a class for a caller who may do so. A class that does not exist has no
+// permissions, but SDKs search one before their first save. Such a search is validated as usual, and finds nothing even
+// if the master key has saved an object meanwhile.
+func (c *Classes) finder(ctx context.Context, v *Visit, class string) (func(context.Context, *data.Search) (*data.Found, error), error) {
+	err := c.may(ctx, v, class, OpFind)
+	if !errors.Is(err, errNoClass) {
+		return c.store.Find, err
+	}
+	return func(ctx context.Context, s *data.Search) (*data.Found, error) {
+		_, err := c.store.Find(ctx, s)
+		return &data.Found{}, err
+	}, nil
 }
 
 // Document returns an object in the form that clients receive.

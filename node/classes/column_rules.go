@@ -24,7 +24,7 @@ var (
 // caller's own changes. Every client request that creates an object must call Admit. Imports and the node's internal
 // writes do not.
 func (c *Classes) Admit(ctx context.Context, v *Visit, class string, changes []data.Change) ([]data.Change, error) {
-	if err := c.may(ctx, v, class, OpCreate); err != nil {
+	if err := c.may(ctx, v, class, OpCreate); err != nil && !errors.Is(err, errNoClass) {
 		return nil, err
 	}
 	if err := c.requireClass(ctx, v, class); err != nil {

@@ -22,7 +22,7 @@ func (answeringHooks) After(ctx context.Context, _ data.Place, _ data.Write, _ [
 
 func TestTypesOfHookEdits(t *testing.T) {
 	b := newStore()
-	b.made(t, PermissionClass, "Post", map[string]string{RuleTypes: `{"likes":{"type":"Number"}}`})
+	b.made(t, PermissionClass, "Post", map[string]string{OpCreate: grantAll, RuleTypes: `{"likes":{"type":"Number"}}`})
 	c := New(b, func() int64 { return 1000 })
 	for value, refused := range map[string]bool{`2`: false, `"2"`: true} {
 		v := &Visit{App: "app", Hooks: answeringHooks{"likes": json.RawMessage(value)}}

@@ -9,13 +9,16 @@
 //   - rules.go, rules_validation.go: parse and validate the rules of a class;
 //   - permissions.go, hidden_columns.go, column_rules.go, column_types.go, default_acl.go, add_fields.go, accounts.go:
 //     enforce those rules;
+//   - class_exists.go, assumed_permissions.go, imported_permissions.go, upgrade.go: the permissions that the server
+//     stores by itself;
 //   - hooks.go: passes writes through the app's hooks;
 //   - system_classes.go: the special cases of system classes;
 //   - role_*.go: roles and their members.
 //
 // Invariants:
 //
-//   - Class permissions apply to every caller except the master key.
+//   - Class permissions apply to every caller except the master key. An operation without a permission is closed, except
+//     as [openByDefault] says.
 //   - A relation is stored as a list of ids inside the object that has the relation, and clients never see that list.
 //     Role membership is the exception: it is stored with each member. See [Roster].
 //   - Every object's columns pass through [Classes.Visible] before they reach a client, except in an export with the

@@ -110,12 +110,15 @@ func (c *Classes) may(ctx context.Context, v *Visit, class, op string) error {
 }
 
 // Permit refuses an operation that the permissions of a class do not grant to the caller of the request v. The error is
-// a [data.ErrForbidden].
+// a [data.ErrForbidden], or a [data.ErrNotFound] if the class does not exist.
 func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error {
 	if v.By.Node {
 		return nil
 	}
 	r, err := c.rulesOf(ctx, v, class)
+	if err == nil && len(r.rights) == 0 && isOwn(class) && !v.Outdated {
+		r, err = c.latestRules(ctx, v, class)
+	}
 	if err != nil {
 		return err
 	}
@@ -123,13 +126,28 @@ func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error 
 	switch {
 	case r.unreadable != nil:
 		return forbidden("class %s is closed until %s/%[1]s is repaired with the master key: %[3]v", class, PermissionClass, r.unreadable)
-	case !restricted && closedByDefault(v, class, op):
-		return denied(op, class, "%s in class %s needs the master key, unless %s/%[2]s grants it", op, class, PermissionClass)
+	case !restricted && !openByDefault(v, class, op):
+		return denied(op, class, `%s in class %s needs the master key, unless %s/%[2]s grants it: PUT there, for example, {"%[1]s":{"%[4]s":true}}`,
+			op, class, PermissionClass, SignedIn)
 	case !restricted, grants(who, &v.By):
 		return nil
 	default:
-		return denied(op, class, "the permissions of class %s do not let you %s", class, op)
+		return denied(op, class, "the permissions of class %s do not let you %s: change %[2]s in %[3]s/%[1]s to grant it", class, op, PermissionClass)
 	}
+}
+
+// latestRules is rulesOf without the cache, for a class that seems to have no permissions. A client may have just
+// created it through another node. That stores the rules before the first object, so they are read last.
+func (c *Classes) latestRules(ctx context.Context, v *Visit, class string) (*rules, error) {
+	exists, err := c.known(ctx, v, class)
+	if err != nil {
+		return nil, err
+	}
+	if !exists {
+		return nil, errNoClass
+	}
+	c.cache.forget(data.Place{App: v.App, Class: PermissionClass, ID: class})
+	return c.rulesOf(ctx, v, class)
 }
 
 func grants(who map[string]bool, by *data.Asker) bool {

@@ -54,11 +54,12 @@ func ColumnLists() []string {
 	return []string{RuleFields, RuleHidden, RuleOwnerOnly, RuleReadOnly, RuleRequired}
 }
 
-func operations() []string {
-	return []string{OpCreate, OpFind, OpGet, OpUpdate, OpDelete, OpAddFields}
-}
+// objectOperations returns the operations that a client needs a permission for.
+func objectOperations() []string { return []string{OpCreate, OpFind, OpGet, OpUpdate, OpDelete} }
 
-// rules is the parsed rules object of a class. The zero value restricts nothing. Concurrent requests share one rules
+func operations() []string { return append(objectOperations(), OpAddFields) }
+
+// rules is the parsed rules object of a class. The zero value grants nothing. Concurrent requests share one rules
 // value, so it must not be modified after parsing.
 type rules struct {
 	rights     map[string]map[string]bool // by operation: its grantees

@@ -179,6 +179,7 @@ func (c *Classes) saveRules(ctx context.Context, s *data.Save) (*data.Object, er
 				return nil, invalid("%v; nothing was changed", err)
 			}
 		}
+		Choose(s, old)
 		o, err := c.store.Save(ctx, s)
 		if err == nil {
 			return o, c.backfill(ctx, s)
@@ -188,7 +189,7 @@ func (c *Classes) saveRules(ctx context.Context, s *data.Save) (*data.Object, er
 		}
 		failed = old.Version
 	}
-	return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the rules keep changing, try again"}
+	return nil, errRulesBusy()
 }
 
 // checkChanged checks the rules of a class as they would be after some changes.

@@ -354,7 +354,8 @@ func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 			return nil, err
 		}
 	}
-	if err := r.classes.may(r.ctx, r.v, q.Class, OpFind); err != nil {
+	find, err := r.classes.finder(r.ctx, r.v, q.Class)
+	if err != nil {
 		return nil, err
 	}
 	search := &data.Search{App: r.v.App, Class: q.Class, By: r.v.By, Where: query, Order: q.Order, Skip: q.Skip, Limit: limit}
@@ -363,7 +364,7 @@ func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 	}
 	column, _, _ := strings.Cut(cmp.Or(key, leandoc.ColumnID), ".")
 	search.Only = []string{column}
-	return r.classes.store.Find(r.ctx, search)
+	return find(r.ctx, search)
 }
 
 // decodeAs converts a decoded JSON value to another type by re-encoding it.

@@ -17,9 +17,12 @@ const (
 	ConversationClass = "_Conversation"
 )
 
+// isOwn reports whether a class is one that the app has created.
+func isOwn(class string) bool { return class != "" && class[0] != '_' }
+
 // Served reports whether clients can access objects of a class at all.
 func Served(class string) bool {
-	return class != "" && class[0] != '_' || slices.Contains([]string{UserClass, RoleClass, InstallationClass, fileClass}, class)
+	return isOwn(class) || slices.Contains([]string{UserClass, RoleClass, InstallationClass, fileClass}, class)
 }
 
 // masterOnly reports whether an operation needs the master key regardless of the permissions.
@@ -34,15 +37,47 @@ func masterOnly(class, op string) bool {
 	}
 }
 
-// closedByDefault reports whether an operation is denied to clients unless a permission grants it.
-func closedByDefault(v *Visit, class, op string) bool {
+// openByDefault reports whether clients may perform an operation that has no permission.
+func openByDefault(v *Visit, class, op string) bool {
+	switch {
+	case op == OpAddFields: // it only narrows create and update
+		return true
+	case !v.Outdated && (!v.Moved || isOwn(class)):
+		return false
+	case class == fileClass && op == OpFind:
+		return v.Files
+	default:
+		return slices.Contains(openAtLeanCloud(class), op)
+	}
+}
+
+// openAtLeanCloud returns the operations that a class admits everybody to under LeanCloud's defaults. Finding users and
+// all access to conversations also need a setting, and users change only their own account.
+func openAtLeanCloud(class string) []string {
 	switch class {
 	case RoleClass: // otherwise anybody could create and join a role that an ACL already names
-		return op == OpCreate
+		return []string{OpFind, OpGet, OpUpdate, OpDelete}
 	case fileClass:
-		return op == OpDelete || op == OpFind && !v.Files
+		return []string{OpCreate, OpGet}
+	case InstallationClass:
+		return []string{OpCreate, OpGet, OpUpdate}
 	default:
-		return false
+		return objectOperations()
+	}
+}
+
+// closedIfUnknown returns the operations of a system class that an import closes if it lacks the class's permissions.
+// Only what sign-up, uploads and push need stays open.
+func closedIfUnknown(class string) []string {
+	switch class {
+	case RoleClass:
+		return openAtLeanCloud(class)
+	case UserClass, fileClass:
+		return []string{OpFind, OpGet}
+	case InstallationClass:
+		return []string{OpGet}
+	default:
+		return nil
 	}
 }
 

@@ -41,8 +41,10 @@ type api struct {
 	answered atomic.Bool
 	skew     atomic.Int64 // the server's clock minus the local one, in ns
 
-	cluster       atomic.Bool // the server is a Quorate cluster
-	onlyLeanCloud bool        // a cluster as the server is an error
+	cluster atomic.Bool // the server is a Quorate cluster
+
+	closed        atomic.Pointer[string] // the latest value of closedHeader
+	onlyLeanCloud bool                   // a cluster as the server is an error
 
 	mu    sync.Mutex
 	until time.Time // no request is sent before this time, because the server has responded with 429
@@ -200,6 +202,9 @@ func (a *api) send(ctx context.Context, q request, into any) error {
 		if err := a.metCluster(); err != nil {
 			return err
 		}
+	}
+	if closed := response.Header.Get(closedHeader); closed != "" {
+		a.closed.Store(&closed)
 	}
 	a.observeClock(sent, response.Header)
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponse+1))

@@ -61,6 +61,10 @@ type Manifest struct {
 	Counted string                      `json:"counted,omitempty"` // the last message that LeftOut covers
 	Needs   []string                    `json:"needs,omitempty"`   // settings, as NAME=VALUE, without which an import would open conversations
 
+	// Closed says in which classes of a cluster an operation without a permission was closed: [ClosedOwn] or "all". If it
+	// is empty, such operations were open.
+	Closed string `json:"closed,omitempty"`
+
 	// Rescreened is when a fetch began to screen what an earlier release had fetched from a cluster.
 	Rescreened time.Time `json:"rescreened,omitzero"`
 }

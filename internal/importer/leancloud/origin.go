@@ -3,6 +3,7 @@ package leancloud
 import (
 	"errors"
 	"fmt"
+	"strings"
 )
 
 // ErrCluster means that the server is a Quorate cluster instead of LeanCloud, as after a DNS change. The cluster's
@@ -11,6 +12,12 @@ var ErrCluster = errors.New("--server leads to a Quorate cluster")
 
 // exportHeader requests passwords and ACLs from a cluster. A cluster echoes it in its response.
 const exportHeader = "X-Quorate-Export"
+
+// closedHeader is a cluster's value for Manifest.Closed, or "none".
+const closedHeader = "X-Quorate-Closed"
+
+// ClosedOwn is the value of Manifest.Closed for an app whose system classes have LeanCloud's defaults.
+const ClosedOwn = "own"
 
 // The values of Manifest.Origin.
 const (
@@ -45,6 +52,9 @@ func (f *fetch) bindOrigin() {
 		if m.Origin = fromLeanCloud; f.survey.cluster {
 			m.Origin = fromCluster
 		}
+	}
+	if closed := f.api.closed.Load(); closed != nil {
+		m.Closed = strings.TrimPrefix(*closed, "none")
 	}
 	f.api.onlyLeanCloud = m.Origin == fromLeanCloud
 	f.folder.markCluster()

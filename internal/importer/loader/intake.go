@@ -19,6 +19,7 @@ import (
 	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/kernel"
@@ -97,6 +98,11 @@ func (b *Batch) UsesSettings() bool {
 	return b.Op == OpFileURLs || len(b.Items) > 0 && (b.Part == Conversations || b.Part == Objects && b.Class == files.Class)
 }
 
+// WritesLeanCloudData reports whether the batch stores anything from LeanCloud, which makes its app a moved one.
+func (b *Batch) WritesLeanCloudData() bool {
+	return b.Part != Records && !b.Compare && (len(b.Items) > 0 || b.Op == OpWatermark)
+}
+
 // Encode returns the batch as JSON. It copies the items unchanged, whereas json.Marshal would parse them again.
 func (b *Batch) Encode() ([]byte, error) {
 	empty := *b
@@ -152,6 +158,9 @@ type Answer struct {
 	Edits   []Remark `json:"edits,omitempty"`
 
 	Indexes IndexStatus `json:"indexes,omitzero"`
+
+	// Access answers the items of [Schemas] that are a [classes.Imported], by class.
+	Access map[string]classes.Access `json:"access,omitempty"`
 
 	// Restrictions are the app's settings, as NAME=VALUE, that keep users out of imported conversations.
 	Restrictions []string `json:"restrictions,omitempty"`
@@ -209,7 +218,7 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 		return nil, fmt.Errorf("%w: there are %d", ErrBatch, len(b.Items))
 	}
 	set := appsettings.Parse(app.Settings)
-	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, importID: b.Import}
+	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, outdated: appsettings.Outdated(app.Settings), importID: b.Import}
 	t.listing.source = fmt.Sprintf("%.200s", cmp.Or(b.Source, b.Origin.App))
 	defer t.countImport(ctx, b)
 	if set.Allow.Roles {
@@ -276,6 +285,8 @@ type taking struct {
 	app   wire.AppID
 	rules state.Rules // of new conversations
 	kept  appsettings.FileSettings
+
+	outdated bool // see [appsettings.Outdated]
 
 	guarded bool
 	protect bool // see [OpProtected]

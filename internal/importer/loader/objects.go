@@ -100,7 +100,11 @@ func (t *objects) prepare(ctx context.Context, b *Batch) (*merge.Importer, error
 	if err == nil && b.Class == classes.RoleClass && !b.Compare {
 		err = cmp.Or(classes.NewRoster(t.store).Vacate(ctx, t.app, idsOf(b)), t.upgradeRoles(ctx, idsOf(b)))
 	}
-	return &merge.Importer{Store: t.store, Millis: t.host.Millis, Rules: rules, Run: t.run(), DryRun: b.Compare, Restore: b.Restore, Adopt: b.Op == OpAdopt}, err
+	store := t.store
+	if b.Class == classes.PermissionClass {
+		store = withChosenRules(store)
+	}
+	return &merge.Importer{Store: store, Millis: t.host.Millis, Rules: rules, Run: t.run(), DryRun: b.Compare, Restore: b.Restore, Adopt: b.Op == OpAdopt}, err
 }
 
 func uniqueAmong(columns ...string) func(string) string {

@@ -155,12 +155,19 @@ func (m *ruleMerge) save(at data.Place, old *data.Object) *data.Save {
 		}
 		s.Changes = append(s.Changes, change)
 	}
+	classes.Choose(s, old)
 	return s
 }
 
 // schemas imports the rules of classes, in the order of the items.
 func (t *objects) schemas(ctx context.Context, b *Batch) {
+	imported := map[int]classes.Imported{}
+	defer t.prepareClasses(ctx, imported, b.Compare)
 	for i, text := range b.Items {
+		if c, ok := readImported(text); ok {
+			imported[i] = c
+			continue
+		}
 		source, err := readSchema(text)
 		if err != nil {
 			t.remark(i, false, "%v", err)
@@ -204,7 +211,7 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 			return nil, false, err
 		}
 		m = &ruleMerge{imported: ruleSet{}, limit: t.keep, class: source.class, protect: t.protect}
-		if m.here, err = flatten(old.Columns); err != nil {
+		if m.here, err = flatten(classes.ChosenRules(old)); err != nil {
 			return nil, false, err
 		}
 		_ = json.Unmarshal(old.Secrets[secretImported], &m.imported) // absent before the first import

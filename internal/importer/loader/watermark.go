@@ -12,9 +12,11 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// watermarkClass has two objects for each imported part: one stores the part's watermark in a secret, and the other
+// WatermarkClass has two objects for each imported part: one stores the part's watermark in a secret, and the other
 // its tally. No client can access the class.
-const watermarkClass, secretWatermark = "_ImportWatermark", "watermark"
+const WatermarkClass = "_ImportWatermark"
+
+const secretWatermark = "watermark"
 
 // Watermark records the latest fetches whose import has begun for one part. It prevents an older source from deleting
 // or restoring anything. The format is durable. Times are Unix milliseconds.
@@ -54,10 +56,10 @@ func (t *taking) watermark(ctx context.Context, b *Batch) (Watermark, error) {
 	})
 }
 
-// updateMark reads an object of watermarkClass, and replaces it atomically if update returns true.
+// updateMark reads an object of WatermarkClass, and replaces it atomically if update returns true.
 func updateMark[T any](ctx context.Context, t *taking, name string, update func(T) (T, bool)) (T, error) {
 	sum := sha256.Sum256([]byte(name))
-	store, at := t.host.Objects(), data.Place{App: t.app, Class: watermarkClass, ID: hex.EncodeToString(sum[:16])}
+	store, at := t.host.Objects(), data.Place{App: t.app, Class: WatermarkClass, ID: hex.EncodeToString(sum[:16])}
 	for {
 		var stored T
 		s := &data.Save{Place: at, By: data.Asker{Node: true}, Mode: data.Create}

@@ -69,6 +69,11 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		}
 	}
 	app := callerApp(h.meta.Table(), r)
+	if err := h.markMoved(ctx, &app, &batch); err != nil {
+		rw.Header().Set(adminapi.HeaderDone, "no")
+		httpjson.Error(rw, http.StatusServiceUnavailable, err)
+		return
+	}
 	result, err := loader.Take(ctx, h.host, &app, &batch)
 	if err == nil && importsBroadcasts(&batch) { // chat lists show announcements only with this setting
 		err = propose.Meta(ctx, h.meta, cluster.SetAppSettings{App: app.ID, Settings: map[string]string{appsettings.SettingAnnounced: "on"}})
@@ -92,6 +97,17 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
+}
+
+// markMoved marks an app as moved before it gets its first data from LeanCloud.
+func (h *Import) markMoved(ctx context.Context, app *cluster.App, b *loader.Batch) error {
+	if !b.WritesLeanCloudData() || appsettings.Moved(app.Settings) {
+		return nil
+	}
+	if err := propose.Meta(ctx, h.meta, cluster.SetAppSettings{App: app.ID, Settings: appsettings.MarkMoved()}); err != nil {
+		return fmt.Errorf("mark the app as moved from LeanCloud: %w", err)
+	}
+	return nil
 }
 
 // supports reports whether the cluster's format level is high enough for a batch.

@@ -180,7 +180,7 @@ func (h *handler) serve(r route) http.HandlerFunc {
 			ctx, own = budget.Begin(ctx, budget.PoolOf(h.host))
 			defer own.End()
 		}
-		answer, err := h.execute(hr.WithContext(ctx), r, own == nil)
+		answer, err := h.execute(rw.Header(), hr.WithContext(ctx), r, own == nil)
 		if write, ok := answer.(rawResponse); ok && err == nil {
 			if err = write(rw); err == nil {
 				return
@@ -218,11 +218,12 @@ func setLocation(header http.Header, r *route, hr *http.Request, answer any) {
 
 // execute authenticates a request, waits until the node has capacity for it, and runs its handler. It records the
 // request in the audit log if that is required.
-func (h *handler) execute(hr *http.Request, r route, inBatch bool) (any, error) {
+func (h *handler) execute(response http.Header, hr *http.Request, r route, inBatch bool) (any, error) {
 	q, err := h.admit(hr, r)
 	if err != nil {
 		return nil, err
 	}
+	q.announceClosedClasses(response)
 	if !inBatch { // a subrequest uses the permit of its batch
 		permit, err := q.awaitAdmission()
 		if err != nil {

@@ -1,6 +1,9 @@
 package leanrest
 
 import (
+	"net/http"
+
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
@@ -18,6 +21,22 @@ const (
 
 func (q *request) exporting() bool {
 	return q.role == leansign.Master && q.http.Header.Get(exportHeader) == exportSecrets
+}
+
+// closedHeader tells an export in which classes an operation without a permission is closed: "none", "own" or "all".
+// The rows of _Permission alone do not say who has access.
+const closedHeader = "X-Quorate-Closed"
+
+func (q *request) announceClosedClasses(response http.Header) {
+	switch {
+	case !q.exporting():
+	case appsettings.Outdated(q.app.Settings):
+		response.Set(closedHeader, "none")
+	case appsettings.Moved(q.app.Settings):
+		response.Set(closedHeader, "own")
+	default:
+		response.Set(closedHeader, "all")
+	}
 }
 
 // exported returns an object as it is stored, without the default values of its class. An account includes its password

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
@@ -22,11 +23,17 @@ func newObjectRequest(q *request, class string) (objectRequest, error) {
 }
 
 func objectRequestFor(q *request, class string, by data.Asker) objectRequest {
-	visit := &classes.Visit{
-		App: q.app.ID, By: by, Users: q.settings.Users.Search, Contacts: q.settings.Users.Contacts,
-		NoNewClasses: q.settings.Abuse.AppCreatesClasses, Hooks: hooksOf(q),
-	}
+	visit := q.visitBy(by)
+	visit.Hooks = hooksOf(q)
 	return objectRequest{request: q, classes: q.handler.classes, class: class, visit: visit}
+}
+
+// visitBy describes the request to package classes, without the app's hooks.
+func (q *request) visitBy(by data.Asker) *classes.Visit {
+	return &classes.Visit{
+		App: q.app.ID, By: by, Users: q.settings.Users.Search, Contacts: q.settings.Users.Contacts,
+		NoNewClasses: q.settings.Abuse.AppCreatesClasses, Moved: appsettings.Moved(q.app.Settings), Outdated: appsettings.Outdated(q.app.Settings),
+	}
 }
 
 // findOwner handles a request that has both the master key and a session. It records the session's user in

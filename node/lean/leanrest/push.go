@@ -119,7 +119,7 @@ func (q *request) deviceQuery(conditions map[string]json.RawMessage, channels []
 	if err != nil {
 		return nil, err
 	}
-	visit := &classes.Visit{App: q.app.ID, By: data.Asker{Node: q.role == leansign.Master}, Users: q.settings.Users.Search, Contacts: q.settings.Users.Contacts}
+	visit := q.visitBy(data.Asker{Node: q.role == leansign.Master})
 	if query, err = q.handler.classes.Resolve(q.ctx(), visit, classes.InstallationClass, query); err != nil {
 		return nil, err
 	}

@@ -122,7 +122,7 @@ area('class hooks', () => {
   }, once5);
 
   scenario('rules come before the hook, which may set what clients must not', async (world) => {
-    await world.rest('PUT', '/1.1/classes/_Permission/Order', { create: { onlySignInUsers: true }, required: ['state', 'price'], readOnly: ['paid'] });
+    await world.rest('PUT', '/1.1/classes/_Permission/Order', { create: { onlySignInUsers: true }, get: { '*': true }, required: ['state', 'price'], readOnly: ['paid'] });
     const AV = storage(world, 0);
     await refused(403, world.rest('POST', '/1.1/classes/Order', { price: 1 }, client));
     await AV.User.signUp(world.id('tom'), 'secret');

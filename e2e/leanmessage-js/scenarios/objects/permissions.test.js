@@ -8,6 +8,7 @@ area('permissions', () => {
   scenario('a comment widget hides addresses, and only authors edit', async (world) => {
     const name = `Comment_${world.id('').replace(/\W/g, '')}`; // no node has cached rules for it yet
     await steady(() => world.rest('PUT', `/1.1/classes/_Permission/${name}`, {
+      create: { '*': true }, find: { '*': true }, get: { '*': true }, update: { '*': true },
       delete: {}, hidden: ['mail'], readOnly: ['pinned'], required: ['text'], defaults: { pinned: false },
       defaultACL: { '*': { read: true }, _owner: { write: true } },
     }));

@@ -106,8 +106,9 @@ area('valine', () => {
     const [address] = await once(engine.stdout, 'data');
     await configure({ 'key.public': 'on', 'leancloud.upstream': String(address).trim(), 'leancloud.hooks.secret': hookKey });
     const owner = new World();
-    await owner.rest('PUT', '/1.1/classes/_Permission/Comment', { hidden: ['mail', 'ip'], update: {}, delete: {} });
-    await owner.rest('PUT', '/1.1/classes/_Permission/Counter', { delete: {} });
+    const open = { create: { '*': true }, find: { '*': true }, get: { '*': true } };
+    await owner.rest('PUT', '/1.1/classes/_Permission/Comment', { ...open, hidden: ['mail', 'ip'], update: {}, delete: {} });
+    await owner.rest('PUT', '/1.1/classes/_Permission/Counter', { ...open, update: { '*': true }, delete: {} });
     await once(blog.listen(0, '127.0.0.1'), 'listening');
     chromium = await new Chromium().start();
   });

@@ -16,20 +16,35 @@ const operations = ["create", "find", "get", "update", "delete"];
 const maxColumns = 20,
   maxCellLength = 120;
 
-/** What the system classes allow without a rule, as in docs/leancloud/permissions.md. */
+/** What the system classes of an app from LeanCloud allow without a rule, as in docs/leancloud/permissions.md. */
 const systemDefaults: Record<string, string> = {
+  _User: "Everybody",
   "_User.find": "Everybody, if users.search is on",
   "_User.update": "The account’s user",
   "_User.delete": "The account’s user",
-  "_Role.create": "Master key only",
-  "_File.update": "Nobody",
-  "_File.delete": "Master key only",
+  "_Role.find": "Everybody",
+  "_Role.get": "Everybody",
+  "_Role.update": "Everybody",
+  "_Role.delete": "Everybody",
+  "_File.create": "Everybody",
+  "_File.get": "Everybody",
   "_File.find": "Everybody, if leanmessage.rest.open is on",
-  "_Installation.find": "Master key only",
-  "_Installation.delete": "Master key only",
+  "_Installation.create": "Everybody",
+  "_Installation.get": "Everybody",
+  "_Installation.update": "Everybody",
   _Conversation: "Everybody, if leanmessage.rest.open is on",
-  _Permission: "Master key only",
 };
+
+/** Who may perform an operation that has no rule. */
+function defaultFor(name: string, op: string): string {
+  if (name === "_File" && op === "update") return "Nobody";
+  const moved =
+    name.startsWith("_") &&
+    (systemDefaults[`${name}.${op}`] ?? systemDefaults[name]);
+  return moved
+    ? `${moved} (default in an app from LeanCloud)`
+    : "Master key only (default)";
+}
 
 /** Browses an app's LeanCloud classes, with their permissions. */
 export function Classes() {
@@ -105,10 +120,7 @@ function Permissions({ name }: { name: string }) {
       <Loaded query={query}>
         {({ results: [rules] }) => {
           const shown = new Map(
-            operations.map((op) => [
-              op,
-              `${systemDefaults[`${name}.${op}`] ?? (name.startsWith("_") ? systemDefaults[name] : undefined) ?? "Everybody"} (default)`,
-            ]),
+            operations.map((op) => [op, defaultFor(name, op)]),
           );
           for (const [key, rule] of Object.entries(rules ?? {}))
             if (!builtIn.includes(key))

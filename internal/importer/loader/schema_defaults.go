@@ -1,0 +1,92 @@
+package loader
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+)
+
+// readImported parses an item of [Schemas] that is a [classes.Imported]. A client sends one for each class after the
+// rules and before the rows. It is no operation of its own, because a node of an earlier release would fail the import.
+func readImported(text []byte) (c classes.Imported, ok bool) {
+	ok = json.Unmarshal(text, &c) == nil && c.Unnamed != "" && classes.Served(c.Class) && classes.CheckRules(c.Class, nil) == nil
+	return c, ok
+}
+
+// prepareClasses handles such items, by index. It returns once no node uses rules that a client has opened.
+func (t *objects) prepareClasses(ctx context.Context, items map[int]classes.Imported, compare bool) {
+	m := classes.Importer{Store: t.store, App: t.app, Outdated: t.outdated, DryRun: compare}
+	var closed []int
+	for i, c := range items {
+		access, wasOpen, err := m.Prepare(ctx, c)
+		if err != nil {
+			t.refused(i, err)
+			continue
+		}
+		if t.answer.Access == nil {
+			t.answer.Access = map[string]classes.Access{}
+		}
+		if t.answer.Access[c.Class] = access; wasOpen {
+			closed = append(closed, i)
+		}
+	}
+	if len(closed) == 0 {
+		return
+	}
+	interrupted := clock.Sleep(ctx, classes.RulesTTL)
+	for _, i := range closed {
+		err := interrupted
+		if err == nil {
+			err = m.Finish(ctx, items[i].Class)
+		}
+		if err != nil {
+			t.refused(i, err)
+		}
+	}
+}
+
+// chosenRules is a store of _Permission that hides the permissions which the server has assumed. A merge would keep
+// them as local edits.
+type chosenRules struct{ data.Store }
+
+func withChosenRules(store data.Store) data.Store {
+	if tombstones, ok := store.(data.Tombstones); ok {
+		return struct {
+			chosenRules
+			data.Tombstones
+		}{chosenRules{store}, tombstones}
+	}
+	return chosenRules{store}
+}
+
+// Get implements data.Store.
+func (s chosenRules) Get(ctx context.Context, at data.Place, by data.Asker) (*data.Object, error) {
+	o, err := s.Store.Get(ctx, at, by)
+	if err != nil || at.Class != classes.PermissionClass {
+		return o, err
+	}
+	chosen := *o
+	chosen.Columns = classes.ChosenRules(o)
+	return &chosen, nil
+}
+
+// Save implements data.Store. The save must depend on the object's version, as those of a merge do.
+func (s chosenRules) Save(ctx context.Context, save *data.Save) (*data.Object, error) {
+	if save.Class != classes.PermissionClass {
+		return s.Store.Save(ctx, save)
+	}
+	old, err := s.Store.Get(ctx, save.Place, data.Asker{Node: true})
+	if errors.Is(err, data.ErrNotFound) {
+		old, err = &data.Object{}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	chosen := *save
+	classes.Choose(&chosen, old)
+	return s.Store.Save(ctx, &chosen)
+}
