@@ -150,6 +150,7 @@ var layers = map[string]int{
 	"node/internal/admin":                       20,
 	"node/internal/admin/adminapi":              15,
 	"node/internal/admin/appdelete":             16,
+	"node/internal/admin/appupgrade":            15,
 	"node/internal/admin/audit":                 9,
 	"node/internal/admin/backups":               16,
 	"node/internal/admin/cleanup":               17,

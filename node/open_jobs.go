@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/node/internal/admin/appdelete"
+	"github.com/quorate/quorate/node/internal/admin/appupgrade"
 	"github.com/quorate/quorate/node/internal/admin/backups"
 	"github.com/quorate/quorate/node/internal/admin/cleanup"
 	"github.com/quorate/quorate/node/internal/admin/erasure"
@@ -39,6 +40,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
 	n.runRetention()
 	n.parts.run("deletion of apps", n.appDeleter.Run)
+	n.parts.run("upgrade of apps", appupgrade.New(n.meta, n.shardClient.Objects(), n.env.Logger).Run)
 	n.parts.run("filters of erased users", n.newErasureFilters().Run)
 	n.parts.run("cleanups after bans", n.newCleanupRunner().Run)
 	n.runLimiter()

@@ -1,0 +1,117 @@
+package node
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/admin/appupgrade"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/wire"
+)
+
+// putOutdatedApp stores an app as an earlier release has created it, or as its backup brings it back.
+func (c *testCluster) putOutdatedApp(id wire.AppID, settings map[string]string) error {
+	app := cluster.App{ID: id, Key: testKey, MasterKey: testMaster, Settings: settings}
+	return propose.Meta(c.t.Context(), c.nodes[0].node.meta, cluster.PutApp{App: app})
+}
+
+func (c *testCluster) storedSettings(id wire.AppID) map[string]string {
+	app, _ := c.nodes[0].node.table().App(id)
+	return app.Settings
+}
+
+func TestOutdatedAppsAreUpgraded(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		c.recordLevel(appupgrade.Level-1, c.nodes...)
+		c.setHold("on")
+		full := map[string]string{"~": "x"} // grows until the upgrade's settings have no room
+		for size := 1 << 10; size > 0; {
+			more := maps.Clone(full)
+			if more[fmt.Sprint("pad", len(full))] = strings.Repeat("x", size); c.putOutdatedApp("full", more) == nil {
+				full = more
+			} else {
+				size /= 2
+			}
+		}
+		for _, id := range []wire.AppID{"blog", "native"} {
+			if err := c.putOutdatedApp(id, nil); err != nil {
+				t.Fatal(err)
+			}
+		}
+		turn := 0
+		want := func(status int, app, key, call, body string) {
+			t.Helper()
+			if turn++; c.rest(c.nodes[turn%3], call, body, nil, "X-LC-Id", app, "X-LC-Key", key) != status {
+				t.Fatalf("%s in %s with %s: want status %d", call, app, key, status)
+			}
+		}
+		const master = testMaster + ",master"
+		time.Sleep(time.Second)
+		want(http.StatusCreated, "full", master, "POST /1.1/classes/Post", `{}`)
+		want(http.StatusCreated, "blog", master, "POST /1.1/classes/Post", `{}`)
+		want(http.StatusOK, "blog", master, "PUT /1.1/classes/_Permission/Comment", `{"find":{}}`)
+		for _, class := range []string{"_File", "_Installation", "_Report"} { // native features store these
+			if _, err := c.nodes[0].objects().Save(t.Context(), &data.Save{Place: data.Place{App: "native", Class: class}, Mode: data.Create}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		time.Sleep(time.Minute)
+		want(http.StatusOK, "blog", testKey, "GET /1.1/classes/Post", "")
+		want(http.StatusNotFound, "blog", master, "GET /1.1/classes/_Permission/Post", "")
+
+		c.setHold("off")
+		classes := 0
+		for began := time.Now(); appsettings.Outdated(c.storedSettings("blog")); classes++ {
+			if time.Since(began) > time.Minute {
+				t.Fatal("the app is not upgraded")
+			}
+			want(http.StatusCreated, "blog", master, fmt.Sprint("POST /1.1/classes/New", classes), `{}`)
+			want(http.StatusCreated, "blog", testKey, "POST /1.1/classes/Comment", `{}`)
+			time.Sleep(time.Second)
+		}
+		time.Sleep(time.Minute)
+		for i := range classes {
+			want(http.StatusOK, "blog", testKey, fmt.Sprint("GET /1.1/classes/New", i), "")
+		}
+		want(http.StatusCreated, "blog", testKey, "POST /1.1/classes/Post", `{}`)
+		want(http.StatusForbidden, "blog", testKey, "GET /1.1/classes/Comment", "")
+		want(http.StatusCreated, "blog", master, "POST /1.1/classes/Later", `{}`)
+		want(http.StatusForbidden, "blog", testKey, "GET /1.1/classes/Later", "")
+		want(http.StatusOK, "full", testKey, "GET /1.1/classes/Post", "")
+		for id, state := range map[wire.AppID][2]bool{"blog": {false, true}, "native": {false, false}, "full": {true, false}} {
+			if s := c.storedSettings(id); [2]bool{appsettings.Outdated(s), appsettings.Moved(s)} != state {
+				t.Errorf("%s: want outdated and moved to be %v", id, state)
+			}
+		}
+
+		if err := c.putOutdatedApp("restored", nil); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(40 * time.Second)
+		if appsettings.Outdated(c.storedSettings("restored")) {
+			t.Error("an app that came later waits behind the one that cannot be upgraded")
+		}
+	})
+}
+
+func TestLeanCloudImportMarksAppAsMoved(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		if err := c.putOutdatedApp("new", appsettings.Upgrade(nil, false)); err != nil {
+			t.Fatal(err)
+		}
+		for _, compare := range []bool{true, false} {
+			batch := fmt.Sprintf(`{"part":"objects","class":"Post","compare":%v,"items":[{"objectId":"p"}]}`, compare)
+			answer := webAs(c.nodes[0], http.MethodPost, "/v1/app/import", batch, AppInfo{ID: "new", MasterKey: testMaster})
+			if moved := appsettings.Moved(c.storedSettings("new")); answer.Code != http.StatusOK || moved == compare {
+				t.Errorf("compare %v: moved %v after %s", compare, moved, answer.Body)
+			}
+		}
+	})
+}
