@@ -23,7 +23,7 @@ GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 VULNSCAN := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build help env test release-check format vet lint packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move oidc-provider web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build help env test release-check format vet lint packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade upgrade-moved leanmessage leanmessage-kill leanmessage-java move oidc-provider web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build: ## Build bin/quorate (the default)
 	@GO="$(GO)" .ci/build $(BIN)/quorate
@@ -53,7 +53,7 @@ test: ## Run the quick tests; with FULL=1, all that CI runs
 # a change to what it covers: docs/design/testing.md has the list. ".ci/run release-check" first installs their tools.
 guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide python-guide
 release-check: ## Run the long and the random checks, which CI leaves out
-	$(MAKE) -j1 --keep-going limits firefox example-next phone-export leanmessage-java java-client server-package kotlin-r8 released-clients $(guides) \
+	$(MAKE) -j1 --keep-going limits firefox example-next phone-export leanmessage-java java-client server-package kotlin-r8 released-clients upgrade-moved $(guides) \
 	  mutants sim fuzz c-fuzz c-windows c-godot csharp-mono csharp-webgl kubernetes query-costs integration-all SEEDS=101-150
 
 # A client that cannot run fails these targets, where "make clients" would skip it.
@@ -226,9 +226,15 @@ scale-shard: build
 
 # A rolling upgrade under load, from the binary of an earlier commit.
 FROM ?= 88eceed
+build-from = src=$$(mktemp -d) && git archive $(1) | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $(BIN))/quorate-$(1) ./cmd/quorate && rm -r $$src
 upgrade: build
-	src=$$(mktemp -d) && git archive $(FROM) | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $(BIN))/quorate-$(FROM) ./cmd/quorate && rm -r $$src
+	$(call build-from,$(FROM))
 	QUORATE_RELEASED=$(abspath $(BIN))/quorate-$(FROM) $(GO) test -vet=off -count=1 -tags=e2e -v -run TestRollingUpgrade ./e2e
+
+# The same for an app that has moved from LeanCloud to release 0.6.0, under load from LeanCloud's SDKs.
+upgrade-moved: build e2e/leanmessage-js/node_modules/.package-lock.json
+	$(call build-from,bb5a4118)
+	QUORATE_RELEASED=$(abspath $(BIN))/quorate-bb5a4118 node e2e/leanmessage-js/upgrade.js
 
 # The published LeanMessage SDKs for JavaScript against a cluster, in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=rooms selects files by name, and

@@ -95,7 +95,7 @@ try {
     XDG_CACHE_HOME: path.join(cluster.dir, 'cache'),
   };
   say('A cluster of three nodes runs. The app comes with its id and keys.');
-  const settings = ['leanmessage.enabled=on', 'leanmessage.rate.history=0', `files.domains=${new URL(name).hostname}`];
+  const settings = ['leanmessage.enabled=on', 'leanmessage.sign.login=off', 'leanmessage.rate.history=0', `files.domains=${new URL(name).hostname}`];
   await quorate(env, ['app', 'create', '--id', cloud.app.id, ...settings.map((s) => `--setting=${s}`)]);
   Object.assign(env, { QUORATE_APP: cloud.app.id, QUORATE_KEY: cloud.app.key, QUORATE_MASTER_KEY: cloud.app.master_key });
 

@@ -41,7 +41,7 @@ async function get(url) {
 const load = async (url) => sum(await get(url));
 
 /** What an app does whose connection is lost: the same again. A client's calls need not wait for their time to end. */
-const steady = (call, client) => insist(() => call().catch((error) => {
+export const steady = (call, client) => insist(() => call().catch((error) => {
   if ([-1, 100, 124].includes(error.code)) throw new Error(error.message, { cause: error });
   throw error;
 }), 3 * patience, client);
