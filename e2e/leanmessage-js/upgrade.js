@@ -36,10 +36,13 @@ const backEnd = (method, what, body) => steady(async () => {
   return answer.headers;
 });
 
+const connections = [];
+
 /** A new phone, which signs in without a signature. */
 async function unsigned(id) {
   const phone = new App(app, server, new Phone());
   const realtime = new phone.IM.Realtime(phone.options);
+  connections.push(realtime);
   phone.client = await steady(() => realtime.createIMClient(id));
   return phone;
 }
@@ -132,6 +135,7 @@ try {
   say('A new class of the back end is closed. A signing key signs tokens, and the app key does not.');
 } finally {
   stopped = true;
+  for (const realtime of connections) realtime.pause(); // or they would reconnect to the stopped nodes
   await cluster.stop();
 }
 process.exit();
