@@ -149,6 +149,7 @@ area('accounts', () => {
     try {
       const lines = ['#filetype:JSON-streaming {"type":"Class","class":"_User"}', JSON.stringify(tom), ''];
       writeFileSync(path.join(dir, '_User.0.jsonl'), lines.join('\n'));
+      writeFileSync(path.join(dir, '_User_permissions.json'), JSON.stringify({ create: { '*': true }, get: { '*': true } }));
       await quorate(world, 'app', 'import', dir);
     } finally {
       rmSync(dir, { recursive: true });

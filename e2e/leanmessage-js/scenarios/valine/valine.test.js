@@ -104,7 +104,7 @@ area('valine', () => {
       },
     });
     const [address] = await once(engine.stdout, 'data');
-    await configure({ 'key.public': 'on', 'leancloud.upstream': String(address).trim(), 'leancloud.hooks.secret': hookKey });
+    await configure({ 'leancloud.upstream': String(address).trim(), 'leancloud.hooks.secret': hookKey });
     const owner = new World();
     const open = { create: { '*': true }, find: { '*': true }, get: { '*': true } };
     await owner.rest('PUT', '/1.1/classes/_Permission/Comment', { ...open, hidden: ['mail', 'ip'], update: {}, delete: {} });
