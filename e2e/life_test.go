@@ -191,7 +191,7 @@ func TestLifeGrowsAndShrinks(t *testing.T) {
 	load.log("all moves", load.moves)
 
 	backups := t.TempDir()
-	c.Run(nil, "backup", "create", backups)
+	c.Run(nil, "backup", "create", backups, "--unencrypted")
 	load.check(c.Nodes[2])
 	c.Run(nil, "cluster", "scrub")
 	c.Run(nil, "backup", "create", backups)

@@ -233,7 +233,7 @@ func (r *shardRun) move() {
 
 func (r *shardRun) backup() {
 	dir := r.data.path("run", "backups")
-	r.during("a backup", func() { r.operate(false, "backup", "create", dir) })
+	r.during("a backup", func() { r.operate(false, "backup", "create", dir, "--unencrypted") })
 	r.operate(false, "backup", "verify", dir)
 	sure(0, os.RemoveAll(dir))
 	syscall.Sync() // so that the next step does not meet the deletion

@@ -63,6 +63,7 @@ func TestUp(t *testing.T) {
 	}
 	s.await("there is a backup", func() bool { return !strings.Contains(s.run(1, "backup schedule", 0, ""), "none yet") })
 	s.run(1, "backup list backups", 0, " q-")
+	s.run(1, "backup schedule", 0, "encrypted with the passphrase that the cluster keeps")
 
 	link := must[*url.URL](t)(url.Parse(strings.TrimSpace(s.run(2, "user link tom", 0, "token="))))
 	if page := s.get(2, link.Hostname(), link.Path); link.RawQuery != "" || !strings.Contains(page, "<script") {

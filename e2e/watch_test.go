@@ -56,7 +56,7 @@ func TestDashboardAndAlerts(t *testing.T) {
 	c := Start(t, "--edges", "1")
 	read := func(path string) []byte { return must[[]byte](t)(os.ReadFile(path)) }
 	config := filepath.Join(c.Nodes[0].Dir, "quorate.toml")
-	if err := os.WriteFile(config, append(read(config), "\n[backup]\nto = \"backups\"\nevery = \"10s\"\n"...), 0o600); err != nil {
+	if err := os.WriteFile(config, append(read(config), "\n[backup]\nto = \"backups\"\nevery = \"10s\"\nunencrypted = true\n"...), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	c.Kill(0)

@@ -18,6 +18,7 @@ func TestClusterBackupSchedule(t *testing.T) {
 		dir := t.TempDir()
 		inData, _ := filepath.Abs(filepath.Join(c.config(c.nodes[0].id).Dir, "backups"))
 		for body, want := range map[string]string{
+			`{"to":"DIR"}`:                              "needs a passphrase",
 			`{"to":"relative"}`:                         "absolute directory",
 			`{"to":"DIR","every":"daily"}`:              "such as 6h",
 			`{"to":"DIR","keep":0}`:                     "1 or more",
@@ -39,7 +40,7 @@ func TestClusterBackupSchedule(t *testing.T) {
 			t.Fatalf("a refused schedule was stored: %+v", got.Schedule)
 		}
 
-		c.operate(http.MethodPut, path, BackupSchedule{To: dir, Every: "1h", Keep: 2}, new(Backups))
+		c.operate(http.MethodPut, path, NewBackupSchedule{BackupSchedule: BackupSchedule{To: dir, Every: "1h", Keep: 2}, Unencrypted: true}, new(Backups))
 		if got := c.nodes[0].node.table().Setting("backup.schedule"); got != `{"to":"`+dir+`","every":"1h","keep":2}` {
 			t.Errorf("the stored format changed: %s", got)
 		}

@@ -150,6 +150,7 @@ type Node struct {
 	backupSource *backups.Source
 	backupJobs   *backups.Jobs
 	erasures     *backups.Journal
+	locations    *backups.Locations
 	reclaimer    *reclaim.Reclaimer
 	activity     monitor.Activity
 	appDeleter   *appdelete.Deleter

@@ -87,7 +87,10 @@ func (n *Node) sinks(table *cluster.Table, webhooks *webhook.Cache, reporters *i
 		return !ok
 	}
 	webhooks.EndPass()
-	n.pushes.Forget(deleted)
+	n.pushes.Forget(func(id wire.AppID) bool {
+		app, ok := table.App(id)
+		return !ok || appsettings.Muted(app.Settings) // a muted app has replaced whichever had its id
+	})
 	reporters.Forget(deleted)
 	return all
 }

@@ -68,7 +68,7 @@ func (n *Node) newDataJobs() {
 	shards, logger := n.shardClient, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)
 
-	n.backupSource = &backups.Source{Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files.Disks, Wall: n.env.Wall, Logs: n.reclaimer}
+	n.backupSource = &backups.Source{Meta: n.meta, Nodes: n.planner, Mux: n.mux, Files: n.files, HasBucket: n.files.Bucket != nil, Wall: n.env.Wall, Logs: n.reclaimer}
 	n.appDeleter = appdelete.NewDeleter(n.meta, n.planner, n.mux, logger)
 	n.appDeletion = appdelete.NewServer(n.meta, n.shards, n.files, n.files.Steward)
 	n.restorer = backups.NewRestorer(n.meta, n.router, n.appDeleter, n.memberReplay, logger)
@@ -78,6 +78,7 @@ func (n *Node) newDataJobs() {
 	}
 
 	n.erasures = &backups.Journal{Meta: n.meta, Objects: shards.Objects(), Wall: n.env.Wall}
+	n.locations = &backups.Locations{Self: n.cfg.Node, Meta: n.meta, Journal: n.erasures, Wall: n.env.Wall, Logger: logger}
 	n.eraser = erasure.NewEraser(n.newErasureFilters(), n.planner.World, n.router, n.mux, shards.Objects())
 	n.eraser.Journal, n.restorer.Journal = n.erasures, n.erasures
 	n.sweeper = erasure.NewSweeper(n.shards, n.router, shards.Objects(), n.files)

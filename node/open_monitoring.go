@@ -60,7 +60,7 @@ func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 		Alone: len(n.cfg.Bootstrap.Nodes) == 1 && len(peer.Members(n.table())) > 1 && filepath.Dir(n.cfg.TLS.CA) != n.cfg.Dir,
 	}
 	if !n.cfg.isEdge() {
-		p.Scheduled, p.PlainBackups = n.backupJobs.Scheduled(), n.backupJobs.Unencrypted()
+		p.Scheduled, p.PlainBackups, p.CrowdedBackups = n.backupJobs.Scheduled(), n.backupJobs.Unencrypted(), n.backupJobs.Crowded()
 		p.Backup, _ = n.backupJobs.Status()
 		p.Apps, p.HasLegacyFiles = n.table().Apps(), filestore.NewObjects(n.meta, n.shards).HasLegacyFiles
 		p.ShardsAhead = n.shards.DatedInFuture()

@@ -71,14 +71,18 @@ func (s *memoryS3) wantDeletes(c *testCluster, want bool) {
 	}
 }
 
-// backUpPhoto makes two backups of a cluster that has written no marker, and returns a time between them.
-func (c *testCluster) backUpPhoto() (*backup.Archive, time.Time) {
-	archive := memoryArchive(c.t)
-	c.teaAndCake()
+func (c *testCluster) savePhoto() {
 	sure(c.nodes[0].objects().Save(c.t.Context(), &data.Save{
 		Place: data.Place{App: testApp, Class: files.Class, ID: "photo"}, By: data.Asker{Node: true}, Mode: data.Create,
 		Changes: []data.Change{set(files.ColumnContent, string(files.Content{Bucket: "live"}.Column()))},
 	}))
+}
+
+// backUpPhoto makes two backups of a cluster that has written no marker, and returns a time between them.
+func (c *testCluster) backUpPhoto() (*backup.Archive, time.Time) {
+	archive := memoryArchive(c.t)
+	c.teaAndCake()
+	c.savePhoto()
 	sure(archive.Create(c.t.Context(), c.remote(testApp)))
 	c.say("tom", "a", "tea")
 	between := time.Now().Add(-time.Second / 2)
@@ -188,7 +192,7 @@ func TestOriginalKeepsBucketThroughRollbacks(t *testing.T) {
 		store, remote := new(memoryS3), c.remote(otherOperator)
 		archive, _ := c.backUpPhoto()
 		c.handOverOperator()
-		c.asOtherOperator(http.MethodPut, testAppPath+"/file-owner", "{}", http.StatusConflict) // no bucket yet
+		c.asOtherOperator(http.MethodPut, testAppPath+"/file-owner", `{"bucket":"live"}`, http.StatusConflict) // no bucket yet
 		for _, restore := range []func(){
 			func() { c.restoreAsEarlierRelease(archive, remote) },
 			func() { sure(archive.Restore(t.Context(), remote, backup.Wanted{App: testApp})) },

@@ -43,7 +43,7 @@ func TestRecoveryRepeatsErasures(t *testing.T) {
 		}
 		c.rest(c.nodes[0], "POST /1.1/fileTokens", `{"name":"a.txt","metaData":{"owner":"mallory"}}`, &file)
 		c.rest(c.nodes[0], "PUT "+file.UploadURL, "UPLOADED", nil)
-		c.operate(http.MethodPut, schedulePath, BackupSchedule{To: place.Path, Every: "24h", Keep: 2}, new(Backups))
+		c.operate(http.MethodPut, schedulePath, map[string]any{"to": place.Path, "unencrypted": true}, new(Backups))
 		c.eventually("the first backup", func() bool { return len(sure(place.List(t.Context(), "backups"))) == 1 })
 		for i, e := range []state.Erasure{{User: "mallory"}, {Conversation: "cake"}, {User: "nosuch"}} {
 			var proof Erased
@@ -194,6 +194,8 @@ func TestScheduleStaysEncrypted(t *testing.T) {
 			return strings.Contains(c.web(c.nodes[0], http.MethodGet, "/v1/audit", "", testMaster).Body.String(), "unencrypted")
 		})
 		off()
-		move(map[string]any{}, "")
+		if got := c.web(c.nodes[0], http.MethodPut, schedulePath, `{"to":"`+t.TempDir()+`"}`, testMaster); got.Code != http.StatusPreconditionRequired {
+			t.Errorf("a new location after an unencrypted one: %d %s", got.Code, got.Body)
+		}
 	})
 }

@@ -109,6 +109,7 @@ func TestRestoreFillsEmptyApp(t *testing.T) {
 		sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
 		c.say("tom", "b", "tea")
 		expect(t, "messages", c.texts("tea"), "1:a 2:b")
+		c.claim()
 		sure(archive.Create(t.Context(), c.remote(testApp)))
 	})
 }

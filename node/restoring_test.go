@@ -130,7 +130,7 @@ func restored(t *testing.T, archive *backup.Archive, w backup.Wanted, signingKey
 
 func TestBackupsOnSchedule(t *testing.T) {
 	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
-		b := Backup{To: t.TempDir(), Every: 10 * time.Second, Keep: 2}
+		b := Backup{To: t.TempDir(), Every: 10 * time.Second, Keep: 2, Unencrypted: true}
 		c.stop(c.nodes[0])
 		c.nodes[0].edit = func(cfg *Config) { cfg.Backup = b }
 		c.startAll()

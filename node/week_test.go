@@ -84,7 +84,7 @@ type visit struct {
 }
 
 func startWeek(c *testCluster) *week {
-	w := &week{stage: &stage{testCluster: c, ctx: c.t.Context()}, backups: Backup{To: c.t.TempDir(), Keep: 2}}
+	w := &week{stage: &stage{testCluster: c, ctx: c.t.Context()}, backups: Backup{To: c.t.TempDir(), Keep: 2, Unencrypted: true}}
 	for _, n := range c.nodes {
 		n.wall, n.tune = w.skipped.now, func(env *Env) {
 			env.DecodedRows = 64

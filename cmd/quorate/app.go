@@ -36,7 +36,7 @@ type appCmd struct {
 	Index    appIndexCmd    `cmd:"" help:"Apply unique indexes to existing objects, and list duplicates."`
 
 	OpenGroups appOpenGroupsCmd `cmd:"" help:"List the groups that anyone can join, and those that have been closed without a policy."`
-	ClaimFiles appClaimFilesCmd `cmd:"" help:"Take over a restored app's files in a bucket, so that this cluster may delete them."`
+	ClaimFiles appClaimFilesCmd `cmd:"" help:"Confirm a restored app as the successor of its original: unmute it, and take over its files in a bucket."`
 }
 
 type appShowCmd struct {

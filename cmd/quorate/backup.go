@@ -29,18 +29,37 @@ type backupCmd struct {
 	Prune    backupPruneCmd    `cmd:"" help:"Delete all but a cluster's newest backups."`
 
 	Passphrase backupPassphraseCmd `cmd:"" help:"Change the passphrase of the backups in a location."`
+	Locations  backupLocationsCmd  `cmd:"" help:"List the locations that have backups of the cluster, and get its erasures."`
+	Sync       backupSyncCmd       `cmd:"" help:"Write the cluster's erasures to the locations that lack them."`
+	Forget     backupForgetCmd     `cmd:"" help:"Stop writing erasures to a location that is gone for good."`
 }
 
 // archiveFlags holds the flags that select a backup location.
 type archiveFlags struct {
 	Dir            string `arg:"" help:"The backup location: a directory, or s3://bucket/prefix with AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment."`
-	PassphraseFile string `type:"existingfile" placeholder:"FILE" env:"QUORATE_PASSPHRASE_FILE" help:"File with the passphrase that encrypts the backups."`
+	PassphraseFile string `type:"existingfile" placeholder:"FILE" env:"QUORATE_PASSPHRASE_FILE" help:"File with the passphrase that encrypts the backups. Default: the passphrase that the cluster keeps."`
 	JSON           bool   `name:"json" help:"Print JSON, one object per line."`
 }
 
+// open opens the location. Unless opts says otherwise, the default passphrase is that of the profile's cluster.
 func (a *archiveFlags) open(ctx context.Context, e *env, opts backup.Options) (*backup.Archive, error) {
+	if opts.DefaultPassphrase == nil {
+		opts.DefaultPassphrase = func() (string, error) { return keptPassphrase(ctx, connectionFromEnvironment()), nil }
+	}
+	return a.openAs(ctx, e, opts, false)
+}
+
+func (a *archiveFlags) openAs(ctx context.Context, e *env, opts backup.Options, unencrypted bool) (*backup.Archive, error) {
 	opts.Wall, opts.Say = clock.System, e.say
-	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
+	archive, err := node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile, Unencrypted: unencrypted}.Open(ctx, opts)
+	if errors.Is(err, backup.ErrNoPassphrase) {
+		return nil, misused(`%v, because a backup holds all messages and keys. Create one, and keep a copy away from the backups:
+
+  (umask 077; openssl rand -base64 24 > passphrase)
+
+Then add --passphrase-file passphrase. For backups that anyone with the files can read, add --unencrypted`, err)
+	}
+	return archive, err
 }
 
 // erasureFlags holds the flags that let a restore bring back erased data.
@@ -101,11 +120,12 @@ type listedBackup struct {
 	Added   int64        `json:"added_bytes"`
 	Base    string       `json:"logs_since,omitempty"` // an earlier backup; any moment between that backup and this one can be restored
 
-	Missing []wire.ShardID `json:"missing_shards,omitempty"`
+	Scheduled bool           `json:"scheduled,omitempty"`
+	Missing   []wire.ShardID `json:"missing_shards,omitempty"`
 }
 
 func listedOf(m *backup.Manifest) listedBackup {
-	l := listedBackup{ID: m.ID, Cluster: m.Cluster, Files: len(m.Files), Bytes: m.Bytes, Added: m.Added, Base: m.Base, Missing: m.MissingIDs()}
+	l := listedBackup{ID: m.ID, Cluster: m.Cluster, Files: len(m.Files), Bytes: m.Bytes, Added: m.Added, Base: m.Base, Scheduled: m.Scheduled(), Missing: m.MissingIDs()}
 	for _, app := range m.Apps {
 		l.Apps = append(l.Apps, app.ID)
 	}
@@ -113,8 +133,9 @@ func listedOf(m *backup.Manifest) listedBackup {
 }
 
 func (a *archiveFlags) print(e *env, all ...listedBackup) error {
-	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE\tMISSING SHARDS", func(b listedBackup) []any {
-		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base, strings.ReplaceAll(strings.Trim(fmt.Sprint(b.Missing), "[]"), " ", ",")}
+	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tMADE BY\tLOGS SINCE\tMISSING SHARDS", func(b listedBackup) []any {
+		madeBy := map[bool]string{true: "schedule", false: "hand"}[b.Scheduled]
+		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), madeBy, b.Base, strings.ReplaceAll(strings.Trim(fmt.Sprint(b.Missing), "[]"), " ", ",")}
 	})
 }
 
@@ -123,33 +144,48 @@ type backupCreateCmd struct {
 	requestFlags
 	FromDir            []string `type:"existingdir" sep:"none" placeholder:"DIR" help:"Read this data directory of a stopped node instead of a running cluster. Repeatable."`
 	AllowMissingShards bool     `help:"With --from-dir, make the backup even if no directory has some of the shards."`
+	Unencrypted        bool     `help:"Do not encrypt a new location. An existing one stays as it is in any case."`
 }
 
 // Help returns the extended text for --help.
 func (backupCreateCmd) Help() string {
-	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. If none of them has a shard, the command fails without --allow-missing-shards.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
+	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages, files and keys, so a new location is encrypted. The cluster remembers the location, so that later erasures reach it.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. If none of them has a shard, the command fails without --allow-missing-shards.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
 }
 
 // Run creates a backup.
 func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
+	if c.Unencrypted && c.PassphraseFile != "" {
+		return misused("give --passphrase-file or --unencrypted, not both")
+	}
 	warnIfShort(e, c.PassphraseFile)
 	if len(c.FromDir) > 0 {
 		from, err := offline.OpenBackupSource(c.FromDir, clock.System, e.say)
 		if err != nil {
 			return err
 		}
-		return errors.Join(c.create(ctx, e, from), from.Close())
+		return errors.Join(c.create(ctx, e, from, nil), from.Close())
 	}
 	from, err := c.remote(e)
 	if err != nil {
 		return err
 	}
 	defer adjustHeadroom(ctx, math.MaxUint64, new(atomic.Uint64))() // collect garbage less often: the heap is small, and this command often shares the CPU with a node
-	return c.create(ctx, e, from)
+	return c.create(ctx, e, from, from)
 }
 
-func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source) error {
-	archive, err := c.open(ctx, e, backup.Options{Make: true, AllowMissingShards: c.AllowMissingShards})
+// create makes the backup. The parameter running is nil if the source is stopped nodes.
+func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source, running backup.Remote) error {
+	opts := backup.Options{Make: true, AllowMissingShards: c.AllowMissingShards}
+	if running != nil {
+		opts.DefaultPassphrase = func() (string, error) {
+			kept, err := running.Passphrase(ctx)
+			if kept != "" {
+				e.say("Using the passphrase that the cluster keeps. A restore into another cluster needs your copy of it.")
+			}
+			return kept, unlessOldNode(err)
+		}
+	}
+	archive, err := c.openAs(ctx, e, opts, c.Unencrypted)
 	if err != nil {
 		return err
 	}
@@ -158,9 +194,12 @@ func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source
 		return fmt.Errorf("no backup was made: %w", err)
 	}
 	if !archive.Encrypted() {
-		e.say("This backup is not encrypted. For that, use a new location and --passphrase-file.")
+		e.say("This backup is not encrypted. For that, use a new location.")
 	}
-	return c.print(e, listedOf(m))
+	if running != nil {
+		err = rememberBackup(ctx, e, running, archive, c.Dir)
+	}
+	return errors.Join(c.print(e, listedOf(m)), m.CheckFiles(), err)
 }
 
 type backupListCmd struct{ archiveFlags }
@@ -236,25 +275,26 @@ type backupRestoreCmd struct {
 	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
 	erasureFlags
 
-	NewCluster bool   `help:"The cluster is new and empty, and replaces a lost one: also restore the operator keys, the audit log and the backup schedule. The keys that you use now stay valid."`
-	ScheduleTo string `placeholder:"LOCATION" help:"With --new-cluster, schedule backups to this location instead of the old one, as a rehearsal should. \"off\" schedules none."`
+	ScheduleTo string `placeholder:"LOCATION" help:"In an empty cluster, schedule backups to this location instead of the old one. \"off\" schedules none."`
 }
 
 // Help returns the extended text for --help.
 func (backupRestoreCmd) Help() string {
-	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. Users and conversations that were erased after the backup are erased again, before clients can use the app. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\", or in containers --new-cluster.\n\nExample: quorate backup restore /mnt/backups"
+	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. Users and conversations that were erased after the backup are erased again, before clients can use the app. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again.\n\nAn empty cluster also gets the operator keys, the audit log and the backup schedule, and the keys that you use now stay valid. An app from another cluster's backup is muted until you run \"quorate app claim-files\".\n\nExample: quorate backup restore /mnt/backups"
 }
 
 // Run restores a backup.
 func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
-	if err := c.checkFlags(); err != nil {
-		return err
+	if c.ScheduleTo != "" && (c.OnlyApp != "" || c.OnlyConversation != "") {
+		return misused("--schedule-to needs a restore of all apps, so it cannot be used with --only-app or --only-conversation")
 	}
 	to, err := c.remote(e)
 	if err != nil {
 		return err
 	}
-	archive, err := c.open(ctx, e, c.options(c.AllowMissingShards))
+	opts := c.options(c.AllowMissingShards)
+	opts.DefaultPassphrase = func() (string, error) { return keptPassphrase(ctx, c.connection), nil }
+	archive, err := c.open(ctx, e, opts)
 	if err != nil {
 		return err
 	}
@@ -262,37 +302,37 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	if c.NewCluster {
-		return c.restoreCluster(ctx, e, archive, to, p)
-	}
-	r, err := archive.Restore(ctx, to, backup.Wanted{Cluster: c.Cluster, Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App)})
+	rebuild := &clusterRebuild{cmd: c, e: e, p: p}
+	r, err := archive.Restore(ctx, to, backup.Wanted{
+		Cluster: c.Cluster, Backup: c.Backup, Until: c.Until, App: c.OnlyApp, Conversation: c.OnlyConversation, Caller: wire.AppID(p.App),
+		Recovery: &backup.Recovery{
+			Check:      func(m *backup.Manifest) error { return rebuild.check(ctx, archive, m) },
+			BeforeOpen: rebuild.keepKeys,
+		},
+	})
 	if err != nil {
 		return adviseChoice(err, "--backup")
 	}
-	sayErasures(e, r)
+	sayRepairs(e, r)
 	e.say("The restored apps have their original ids and keys. To use one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY. \"quorate store keys\" reads lost keys from a node's directory.")
-	e.say(`Files in a bucket still belong to the cluster that made the backup: see "quorate app claim-files --help".`)
 	if c.OnlyConversation == "" && slices.Contains(r.Apps, r.OperatorApp) {
 		adviseOperatorApp(e, p, r.OperatorApp)
 	}
 	if slices.Contains(r.Apps, wire.AppID(p.App)) {
 		warnOfReplacedKey(ctx, e, p)
 	}
-	return c.printRestored(e, r)
+	err = errors.Join(c.printRestored(e, r), rebuild.finish(ctx, r))
+	rememberSource(ctx, e, to, archive, backup.Location{To: c.Dir, Awaits: r.Apps})
+	sayMuted(ctx, e, p, "quorate", r.Apps)
+	return err
 }
 
-func sayErasures(e *env, r backup.Restored) {
+// sayRepairs says in what a restore has departed from its backup.
+func sayRepairs(e *env, r backup.Restored) {
 	e.say("Erasures repeated, of users and conversations that were erased after this backup: %d.", r.Erasures)
-}
-
-func (c *backupRestoreCmd) checkFlags() error {
-	switch {
-	case c.ScheduleTo != "" && !c.NewCluster:
-		return misused("--schedule-to needs --new-cluster")
-	case c.NewCluster && (!c.Until.IsZero() || c.OnlyApp != "" || c.OnlyConversation != ""):
-		return misused("--new-cluster restores a whole backup, so it cannot be used with --until, --only-app or --only-conversation")
+	if r.FromBucketToDisks > 0 {
+		e.say("Files that were in a bucket, and are now on the nodes' disks: %d. This cluster has no bucket, or shares it with the original.", r.FromBucketToDisks)
 	}
-	return nil
 }
 
 func (c *backupRestoreCmd) printRestored(e *env, r backup.Restored) error {

@@ -3,8 +3,12 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
+	"errors"
 	"net/http"
+	"os"
 
+	"github.com/quorate/quorate/internal/passphrase"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/wire"
 )
@@ -19,9 +23,9 @@ type backupScheduleCmd struct {
 	requestFlags
 	Location       string        `arg:"" optional:"" help:"An absolute directory on the nodes, or s3://bucket/prefix. Without it, the schedule is shown."`
 	Every          *string       `placeholder:"DURATION" help:"The interval between backups. Default: 24h."`
-	Keep           *int          `placeholder:"N" help:"How many backups to keep. The cluster's older ones in the location are deleted. Default: 7."`
-	PassphraseFile string        `placeholder:"FILE" help:"A file on the nodes with the passphrase that encrypts the backups. Default: that of the last schedule."`
-	Unencrypted    bool          `help:"Do not encrypt the backups, even if the last schedule did."`
+	Keep           *int          `placeholder:"N" help:"How many backups to keep. The schedule deletes its older ones, and no manual one. Default: 7."`
+	PassphraseFile string        `placeholder:"FILE" help:"A file on the nodes with the passphrase that encrypts the backups. Default: that of the last schedule, or else a passphrase that the cluster keeps."`
+	Unencrypted    bool          `help:"Do not encrypt the backups."`
 	Nodes          []wire.NodeID `placeholder:"NODE" help:"The nodes that write backups. Default: the first three by name."`
 	Off            bool          `help:"Remove the schedule. The backups stay."`
 	JSON           bool          `name:"json" help:"Print JSON."`
@@ -29,21 +33,58 @@ type backupScheduleCmd struct {
 
 // Help returns the extended text for --help.
 func (backupScheduleCmd) Help() string {
-	return "A new schedule replaces the old one, but keeps its passphrase file, also after --off. If it keeps backups for a shorter time, those of the old one stay for another 24 hours, unless they are less than an hour old.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
-}
-
-// newSchedule is the body of the request that replaces the schedule.
-type newSchedule struct {
-	node.BackupSchedule
-	Unencrypted bool `json:"unencrypted,omitempty"`
+	return "A new location is encrypted. If the cluster has no passphrase yet, the command generates one and prints it once, or uses the one in QUORATE_PASSPHRASE_FILE.\n\nA new schedule replaces the old one, but keeps its passphrase file, also after --off. If it keeps backups for a shorter time, those of the old one stay for another 24 hours, unless they are less than an hour old.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
 }
 
 // encryptionOf says whether a schedule encrypts its backups.
 func encryptionOf(s *node.BackupSchedule) string {
-	if s.PassphraseFile == "" {
+	switch {
+	case s.KeptPassphrase:
+		return "encrypted with the passphrase that the cluster keeps"
+	case s.PassphraseFile != "":
+		return "encrypted with the passphrase in " + oneLine(s.PassphraseFile)
+	default:
 		return "not encrypted"
 	}
-	return "encrypted with the passphrase in " + oneLine(s.PassphraseFile)
+}
+
+// putSchedule sets a schedule through send. If the location is new and the cluster has no passphrase, it supplies the
+// one in file, or else generates one.
+//
+// It prints a generated passphrase before it sends it. Otherwise an interruption could leave backups that nobody can
+// restore.
+func putSchedule(e *env, s *node.NewBackupSchedule, file string, send func(nodeRequest) error) error {
+	q := nodeRequest{method: http.MethodPut, path: schedulePath, body: s}
+	err := send(q)
+	if refused, ok := errors.AsType[*refusedError](err); !ok || refused.status != http.StatusPreconditionRequired {
+		return err
+	}
+	if file != "" {
+		if s.Passphrase, err = passphrase.Read(file); err != nil {
+			return err
+		}
+		return send(q)
+	}
+	s.Passphrase = rand.Text()
+	e.say(`
+The backups are encrypted with this passphrase, which is not shown again:
+
+  %s
+
+Store it away from these servers and from the backups, for example in a password manager. The nodes keep it too, but
+once they are lost, nothing can be restored without your copy. To restore, put it into a file, and add --passphrase-file FILE.
+`, s.Passphrase)
+	return send(q)
+}
+
+// putRestoredSchedule is [putSchedule] for a schedule that may come from a backup, whose passphrase is in file.
+func putRestoredSchedule(ctx context.Context, e *env, p profile, s *node.NewBackupSchedule, file string, into *node.Backups) (err error) {
+	if s.KeptPassphrase && !s.Unencrypted && file != "" {
+		if s.Passphrase, err = passphrase.Read(file); err != nil {
+			return err
+		}
+	}
+	return putSchedule(e, s, file, func(q nodeRequest) error { return p.requestWithRetry(ctx, q, into) })
 }
 
 func (c *backupScheduleCmd) request() (nodeRequest, error) {
@@ -53,7 +94,7 @@ func (c *backupScheduleCmd) request() (nodeRequest, error) {
 	case c.Unencrypted && c.PassphraseFile != "":
 		return nodeRequest{}, misused("give --passphrase-file or --unencrypted, not both")
 	case c.Location != "":
-		return nodeRequest{method: http.MethodPut, path: schedulePath, body: newSchedule{Unencrypted: c.Unencrypted, BackupSchedule: node.BackupSchedule{
+		return nodeRequest{method: http.MethodPut, path: schedulePath, body: &node.NewBackupSchedule{Unencrypted: c.Unencrypted, BackupSchedule: node.BackupSchedule{
 			To: c.Location, Every: *cmp.Or(c.Every, new(defaultBackupInterval)), Keep: *cmp.Or(c.Keep, new(defaultBackupCount)), PassphraseFile: c.PassphraseFile, Nodes: c.Nodes,
 		}}}, nil
 	case c.Every != nil || c.Keep != nil || c.PassphraseFile != "" || c.Unencrypted || len(c.Nodes) > 0:
@@ -73,7 +114,13 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 	}
 	warnIfShort(e, c.PassphraseFile)
 	var all node.Backups
-	switch err := c.adminRequest(ctx, e, q, &all); {
+	send := func(q nodeRequest) error { return c.adminRequest(ctx, e, q, &all) }
+	if s, ok := q.body.(*node.NewBackupSchedule); ok {
+		err = putSchedule(e, s, os.Getenv("QUORATE_PASSPHRASE_FILE"), send)
+	} else {
+		err = send(q)
+	}
+	switch {
 	case err != nil:
 		return err
 	case c.JSON:
@@ -98,6 +145,9 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 		encrypted := "unknown"
 		if j.Encrypted != nil {
 			encrypted = map[bool]string{true: "yes", false: "no"}[*j.Encrypted]
+		}
+		if j.Paused {
+			j.Error = "paused: the location has another cluster's backups, and this one is empty or an unconfirmed copy"
 		}
 		return []any{j.Node, oneLine(j.To), newest, encrypted, oneLine(j.Error)}
 	})

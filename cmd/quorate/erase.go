@@ -2,10 +2,15 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
+	"slices"
+	"strings"
+	"time"
 
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -19,7 +24,7 @@ type eraseFlags struct {
 
 const eraseHelp = `
 
-The command scans all rows until no match is left. Each node then rewrites its stores, which takes about as long as copying them. Existing backups are not changed: "quorate backup find" lists those that have the data. A restore repeats the erasure, in this cluster always, and in another if the location has a schedule or has received a backup since.`
+The command scans all rows until no match is left. Each node then rewrites its stores, which takes about as long as copying them. Existing backups are not changed: "quorate backup find" lists those that have the data. A restore repeats the erasure, which is written to every location that has backups of the cluster. If one cannot be reached, the command says what to do, and exits with 1.`
 
 func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text string) error {
 	if !c.Yes {
@@ -34,11 +39,35 @@ func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text
 	if err := p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/app/erase", body: what}, &proof); err != nil {
 		return err
 	}
+	unrecorded := recordErasure(ctx, e, p, &proof)
+	return errors.Join(c.report(e, p, what, &proof), unrecorded)
+}
+
+// recordErasure writes an erasure to the backup locations that no node has reached. It fails if any location lacks it.
+func recordErasure(ctx context.Context, e *env, p profile, proof *node.Erased) error {
+	isLocation := func(warning string) bool { return strings.HasPrefix(warning, backup.UnrecordedWarning) }
+	var err error
+	if slices.ContainsFunc(proof.BackupWarnings, isLocation) {
+		var remote backup.Remote
+		if remote, err = p.remote(e, time.Minute); err == nil {
+			err = syncErasures(ctx, e, remote, "")
+		}
+		if refused, ok := errors.AsType[*refusedError](err); ok && refused.notOperator {
+			err = errors.New(`ask the cluster's operator to run "quorate backup sync"`)
+		}
+		if err == nil {
+			proof.BackupWarnings = slices.DeleteFunc(proof.BackupWarnings, isLocation)
+		}
+	}
+	if len(proof.BackupWarnings) == 0 {
+		return nil
+	}
+	return errors.Join(fmt.Errorf("the cluster has erased it, but %s", oneLine(strings.Join(proof.BackupWarnings, "; "))), err)
+}
+
+func (c *eraseFlags) report(e *env, p profile, what state.Erasure, proof *node.Erased) (err error) {
 	if c.JSON {
 		return e.printJSON(proof)
-	}
-	for _, warning := range proof.BackupWarnings {
-		e.say("warning: %s", oneLine(warning))
 	}
 	if proof.OldNodes {
 		e.say("Some nodes run an older release, which leaves quotes and uploads: erase again when all are upgraded.")
@@ -49,7 +78,7 @@ func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text
 		return err
 	}
 	_, err = fmt.Fprintf(e.stdout, "%d rows were erased; none of the remaining %d has a trace of it; the stores of %s were rewritten\n", proof.Rows, proof.Checked, joined(proof.Purged))
-	e.say(`Existing backups are not changed: "quorate backup find" lists those that have the data. A location without a schedule learns of the erasure from its next backup.`)
+	e.say(`Existing backups are not changed: "quorate backup find" lists those that have the data.`)
 	return err
 }
 

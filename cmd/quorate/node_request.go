@@ -150,7 +150,7 @@ const maxResponseBytes = 64 << 20
 // refusedError is a definitive refusal. Other nodes would refuse the request too, so it is not retried.
 type refusedError struct {
 	text        string
-	status      int // 403, 404 or 409; 0 if the key was rejected
+	status      int // 403, 404, 409 or 428; 0 if the key was rejected
 	wrongKey    bool
 	notOperator bool // the master key is valid, but not that of the operator app
 }
@@ -239,7 +239,7 @@ func (p profile) read(resp *http.Response, base string, q nodeRequest) ([]byte, 
 		return nil, &refusedError{text: reason(answer)}
 	case resp.StatusCode == http.StatusUnauthorized:
 		return nil, &refusedError{text: fmt.Sprintf("the cluster has no app %s with this master key: check QUORATE_APP, QUORATE_MASTER_KEY and \"quorate profile show\"", p.App), wrongKey: true}
-	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict}, resp.StatusCode):
+	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict, http.StatusPreconditionRequired}, resp.StatusCode):
 		return nil, &refusedError{text: reason(answer), status: resp.StatusCode, notOperator: resp.StatusCode == http.StatusForbidden && q.isAdmin()}
 	case resp.StatusCode != http.StatusOK:
 		return nil, fmt.Errorf("call %s: %s: %s", base+q.path, resp.Status, reason(answer))

@@ -27,7 +27,8 @@ type upCmd struct {
 	Domain         []string      `required:"" placeholder:"NAME" help:"The DNS name at which clients reach this machine. Further names, such as one for all nodes, get certificates too."`
 	Join           string        `env:"QUORATE_JOIN" placeholder:"TOKEN" help:"Join the cluster that issued this join token, instead of creating one."`
 	Backup         string        `placeholder:"LOCATION" help:"Back up the whole cluster daily to this directory or s3://bucket/prefix."`
-	PassphraseFile string        `type:"existingfile" placeholder:"FILE" help:"File with the passphrase of the backups, for --backup and --restore. A schedule needs it on each server, readable by the node."`
+	PassphraseFile string        `type:"existingfile" placeholder:"FILE" help:"File with the passphrase of the backups, for --backup and --restore. A schedule needs it on each server, readable by the node. Default for --backup: a generated one, which is printed once."`
+	Unencrypted    bool          `help:"Do not encrypt the backups of --backup."`
 	Dir            string        `type:"path" default:"/var/lib/quorate" help:"The node's directory. With another one, the node runs in the foreground."`
 	UpgradeHold    string        `enum:"on,off" default:"off" env:"QUORATE_UPGRADE_HOLD" help:"As for serve, if the node runs in the foreground."`
 	Foreground     bool          `help:"Run the node in the foreground, even if systemd could run it."`

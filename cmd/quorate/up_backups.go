@@ -35,11 +35,15 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	restoreBackupOwners(e, s.To)
 	if now.Schedule == nil {
 		warnIfShort(e, s.PassphraseFile)
-		if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
+		request := &node.NewBackupSchedule{BackupSchedule: *s, Unencrypted: c.Unencrypted}
+		if c.Unencrypted {
+			request.PassphraseFile = ""
+		}
+		if err := putRestoredSchedule(ctx, e, p, request, c.schedulePassphraseFile(), &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
-		s = cmp.Or(now.Schedule, s) // it may have inherited a passphrase file
-	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {
+		s = cmp.Or(now.Schedule, s) // the cluster has chosen its encryption
+	} else if c.PassphraseFile != "" && !s.Encrypted() {
 		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
 	}
 	if progress.Schedule != nil { // forget the restored schedule, or a later "quorate up" would undo "quorate backup schedule --off"
@@ -67,7 +71,7 @@ func adaptSchedule(e *env, restored *node.BackupSchedule, to, passphraseFile str
 		e.say(`The old schedule named the nodes %s. Now the first three follow it: "quorate backup schedule --nodes" changes that.`, joined(s.Nodes))
 	}
 	s.To, s.Nodes = cmp.Or(to, s.To), nil
-	if to != "" && s.PassphraseFile == "" || s.PassphraseFile != "" && !exists(s.PassphraseFile) {
+	if to != "" && !s.Encrypted() || s.PassphraseFile != "" && !exists(s.PassphraseFile) {
 		s.PassphraseFile = cmp.Or(passphraseFile, s.PassphraseFile)
 	}
 	return &s

@@ -29,6 +29,7 @@ func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 		return err
 	}
 	p := local.profile
+	defer sayMuted(ctx, e, p, commandFor(local.profilePath()), nil) // last, and also if a later step fails
 	backups, err := c.scheduleBackups(ctx, e, p)
 	if err = errors.Join(err, c.addNames(ctx, e, p, c.Domain, c.Timeout)); err != nil {
 		return err

@@ -73,8 +73,17 @@ func (c *upCmd) checkRecoveryFlags() error {
 		return misused("--cluster, --backup-id and --allow-missing-shards need --restore")
 	case c.Restore == "" && (len(c.BringBack) > 0 || c.AllowUnreadableErasures):
 		return misused("--bring-back and --allow-unreadable-erasures need --restore")
+	default:
+		return c.checkEncryptionFlags()
+	}
+}
+
+func (c *upCmd) checkEncryptionFlags() error {
+	switch {
 	case c.PassphraseFile != "" && c.Restore+c.Backup == "":
 		return misused("--passphrase-file needs --backup or --restore")
+	case c.Unencrypted && (c.Restore+c.Backup == "" || c.Restore == "" && c.PassphraseFile != ""):
+		return misused("--unencrypted needs --backup, without --passphrase-file")
 	default:
 		return nil
 	}
@@ -82,7 +91,7 @@ func (c *upCmd) checkRecoveryFlags() error {
 
 func (c *upCmd) openArchive(ctx context.Context, e *env, location string) (*backup.Archive, error) {
 	a := archiveFlags{Dir: location, PassphraseFile: cmp.Or(c.PassphraseFile, os.Getenv("QUORATE_PASSPHRASE_FILE"))}
-	return a.open(ctx, e, c.options(c.AllowMissingShards))
+	return a.openAs(ctx, e, c.options(c.AllowMissingShards), false)
 }
 
 // chooseBackup returns the backup for a new cluster, or nil without --restore.
@@ -94,20 +103,20 @@ func (c *upCmd) chooseBackup(ctx context.Context, e *env) (*backup.Manifest, err
 	if err != nil {
 		return nil, err
 	}
-	return chooseWholeBackup(ctx, archive, c.Cluster, c.BackupID, "--backup-id")
+	m, err := archive.Choose(ctx, c.Cluster, c.BackupID)
+	if err == nil {
+		err = checkWholeBackup(ctx, archive, m, c.BackupID)
+	}
+	return m, adviseChoice(err, "--backup-id")
 }
 
-// chooseWholeBackup returns the backup with the id, or the newest, after checking that a cluster can be founded from it.
-// Errors name idFlag as the way to choose another.
-func chooseWholeBackup(ctx context.Context, archive *backup.Archive, clusterName, id, idFlag string) (*backup.Manifest, error) {
-	m, err := archive.Choose(ctx, clusterName, id)
-	if err == nil && id == "" {
-		err = checkBackupAge(m.ID, clock.System())
+// checkWholeBackup checks that a cluster can be founded from a backup. The parameter id is empty unless the operator has
+// named the backup.
+func checkWholeBackup(ctx context.Context, archive *backup.Archive, m *backup.Manifest, id string) error {
+	if err := checkBackupAge(m.ID, clock.System()); err != nil && id == "" {
+		return err
 	}
-	if err != nil {
-		return nil, adviseChoice(err, idFlag)
-	}
-	return m, archive.CheckComplete(ctx, m)
+	return archive.CheckComplete(ctx, m)
 }
 
 // scheduleIn returns the schedule that a backup has stored, or nil.
@@ -214,7 +223,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	to, err := local.profile.remote(e, c.Timeout)
 	if err == nil && !progress.Loaded {
 		progress.Loaded = true
-		if _, err = loadBackup(ctx, e, archive, to, m); err == nil {
+		if err = loadBackup(ctx, e, archive, to, m); err == nil {
 			err = progress.store(c.Dir)
 		}
 	}
@@ -225,22 +234,31 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 		return fmt.Errorf("restore backup %s: %w", m.ID, err)
 	}
 	progress.Opened, local.restored = true, true
-	return cmp.Or(progress.store(c.Dir), local.await(ctx, e, c.Timeout))
+	if err := cmp.Or(progress.store(c.Dir), local.await(ctx, e, c.Timeout)); err != nil {
+		return err
+	}
+	source := backup.Location{To: c.Restore}
+	for i := range m.Apps {
+		source.Awaits = append(source.Awaits, m.Apps[i].ID)
+	}
+	if to, err = local.profile.remote(e, c.Timeout); err == nil { // with the restored keys
+		rememberSource(ctx, e, to, archive, source)
+	}
+	return err
 }
 
-func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) (backup.Restored, error) {
+func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) error {
 	e.say("Restoring backup %s of cluster %s. If this is interrupted, repeat the command.", m.ID, m.Cluster)
 	r, err := archive.Recover(ctx, to, m)
 	if err == nil {
 		e.say("Restored apps: %d, rows: %d, files: %d, operator keys: %d, audit entries: %d.", len(r.Apps), r.Rows, r.Files, r.OperatorKeys, r.AuditEntries)
-		sayErasures(e, r)
+		sayRepairs(e, r)
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
-		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, run "quorate app claim-files APP", so that this cluster may delete files.`)
 		for i := range m.Apps {
 			if s := m.Apps[i].Settings; s[appsettings.SettingRetention+appsettings.PendingSuffix]+s[appsettings.SettingIdle+appsettings.PendingSuffix] != "" {
 				e.say(`App %s had its retention shortened before this backup. If that can still be undone, "quorate doctor" says until when.`, m.Apps[i].ID)
 			}
 		}
 	}
-	return r, err
+	return err
 }

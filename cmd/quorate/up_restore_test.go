@@ -25,9 +25,9 @@ func TestRestoreDoubtsTheClock(t *testing.T) {
 func TestRestoredScheduleStaysEncrypted(t *testing.T) {
 	old := &node.BackupSchedule{To: "/old", Every: "6h", Keep: 28, PassphraseFile: "/no/such/file", Nodes: []wire.NodeID{"n5"}}
 	for want, c := range map[string]upCmd{
-		"&{/old 6h 28 /no/such/file []}": {},
-		"&{/new 6h 28 /no/such/file []}": {Backup: "/new"},
-		"&{/old 6h 28 /given []}":        {PassphraseFile: "/given"},
+		"&{/old 6h 28 /no/such/file [] false}": {},
+		"&{/new 6h 28 /no/such/file [] false}": {Backup: "/new"},
+		"&{/old 6h 28 /given [] false}":        {PassphraseFile: "/given"},
 	} {
 		if got := fmt.Sprint(adaptSchedule(&env{stderr: io.Discard}, old, c.Backup, c.PassphraseFile)); got != want {
 			t.Errorf("%s, want %s", got, want)

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -39,9 +40,12 @@ func TestHelmRestore(t *testing.T) {
 		r.upgrade("env.QUORATE_PASSPHRASE_FILE=" + passphrase) // backup.passphraseSecret sets it to a path in the pod
 		r.front, r.pods[2], r.pods[1], r.pods[0] = r.edge("b"), r.storage(2), r.storage(1), r.storage(0)
 		r.awaitCluster(append(r.pods, r.front)...)
-		said, err := r.pods[0].command("backup", "restore", backups, "--new-cluster").CombinedOutput()
+		said, err := r.pods[0].command("backup", "restore", backups).CombinedOutput()
 		r.t.Logf("%s", said)
 		r.check(err)
+		_, claim, _ := strings.Cut(string(said), "\n  quorate app claim-files")
+		claim, _, _ = strings.Cut(claim, "\n")
+		r.pods[0].exec(strings.Fields("app claim-files" + claim)...)
 
 		r.pods[1].stop(syscall.SIGTERM)
 		r.pods[1] = r.storage(1)
@@ -56,7 +60,7 @@ func TestHelmRestore(t *testing.T) {
 			}
 		}
 		// The restored schedule may have added a backup of the new cluster by now, so the old one has to be named.
-		if _, err := output(r.pods[0].command("backup", "restore", backups, "--new-cluster", "--backup", old.ID)); err == nil || !strings.Contains(err.Error(), "nothing is overwritten") {
+		if _, err := output(r.pods[0].command("backup", "restore", backups, "--backup", old.ID)); err == nil || !strings.Contains(err.Error(), "nothing is overwritten") {
 			r.t.Errorf("a second restore: %v", err)
 		}
 	})
@@ -89,7 +93,10 @@ func TestHelmRehearsal(t *testing.T) {
 		r.verify()
 
 		r.pods[0].exec("operator", "key", "create", "ann")
-		r.pods[0].exec("backup", "schedule", location, "--every", "6h")
+		said, err := r.pods[0].command("backup", "schedule", location, "--every", "6h").CombinedOutput()
+		r.check(err)
+		passphrase := filepath.Join(r.dir, "passphrase")
+		r.check(os.WriteFile(passphrase, regexp.MustCompile(`\b[A-Z2-7]{26}\b`).Find(said), 0o400))
 		var backups string
 		r.await("a scheduled backup", func() (err error) {
 			if backups, err = output(r.pods[0].command("backup", "list", location, "--json")); err == nil && backups == "" {
@@ -105,16 +112,19 @@ func TestHelmRehearsal(t *testing.T) {
 		r.upgrade(values + ",edge.webIdentity.role=" + ststest.Role)
 		r.front, r.pods[2], r.pods[1], r.pods[0] = r.edge("b"), r.storage(2), r.storage(1), r.storage(0)
 		r.awaitCluster(append(r.pods, r.front)...)
-		r.pods[0].exec("backup", "restore", location, "--new-cluster", "--schedule-to", "off")
-		for command, want := range map[string]string{"app list": r.chat.ID, "operator key list": "ann", "audit": "name=ann", "doctor": ""} {
+		r.pods[0].exec("backup", "restore", location, "--passphrase-file", passphrase)
+		for command, want := range map[string]string{"app list": r.chat.ID, "operator key list": "ann", "audit": "name=ann", "doctor": "is muted"} {
 			if got := r.pods[0].exec(strings.Fields(command)...); !strings.Contains(got, want) {
 				r.t.Errorf("%s lacks %s:\n%s", command, want, got)
 			}
 		}
 		r.verify()
-		if schedule := r.pods[0].exec("backup", "schedule", "--json"); strings.Contains(schedule, location) {
-			r.t.Errorf("the copy has a schedule: %s", schedule)
-		}
+		r.await("the copy's schedule is paused", func() error {
+			if schedule := r.pods[0].exec("backup", "schedule", "--json"); !strings.Contains(schedule, `"paused":true`) {
+				return errors.New(schedule)
+			}
+			return nil
+		})
 		if now := r.pods[0].exec("backup", "list", location, "--json"); now != backups {
 			r.t.Errorf("the copy has changed the backups from\n%s\nto\n%s", backups, now)
 		}

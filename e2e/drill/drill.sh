@@ -40,7 +40,8 @@ install_package() {
 # set_up_cluster FLAGS follows the README on the first three servers.
 set_up_cluster() {
 	local n command
-	on 1 "sudo quorate up --domain chat.example.org $1 $ACME" | tee up.log
+	on 1 "sudo quorate up --domain chat.example.org $1 $ACME" 2>&1 | tee up.log
+	[[ -s passphrase ]] || sed -nE 's/^  ([A-Z2-7]{26})$/\1/p' up.log >passphrase # an old version prints none, and does not encrypt
 	for n in 2 3; do
 		command=$(grep "sudo quorate up --domain n$n" up.log)
 		on $n "$command"
@@ -198,12 +199,13 @@ restore_cluster() {
 	create 1 2 3
 	install_package new 1 2 3
 	on 1 cp -r /share/saved /mnt/backups
-	set_up_cluster '--restore /mnt/backups'
+	set_up_cluster "--restore /mnt/backups$([[ ! -s passphrase ]] || echo ' --passphrase-file /share/passphrase')"
+	on 1 "$(grep 'quorate app claim-files .* --yes' up.log)"
 	check_data
 	for n in 1 2 3; do on $n cat $PROFILE | jq '{app, key}' | diff <(jq '{app, key}' profile.json) -; done
 	on $CLIENT "QUORATE_OPERATOR_KEY=$(<operator-key) quorate cluster status --server https://chat.example.org:443"
 	audit_entries | comm -23 audit - | diff - /dev/null
-	on 1 sudo quorate backup schedule --json | jq .schedule | diff schedule.json -
+	on 1 sudo quorate backup schedule --json | jq '.schedule | del(.kept_passphrase)' | diff <(jq 'del(.kept_passphrase)' schedule.json) -
 	client message send --as jerry "$(head -1 conversations)" restored
 }
 

@@ -42,11 +42,6 @@ type Record struct {
 	Index uint64    `json:"index"`
 }
 
-// List is how a cluster tells a restore of its own records.
-type List struct {
-	Erasures []Record `json:"erasures,omitempty"`
-}
-
 // Subject identifies an erased user or conversation by hashes of its id.
 type Subject struct {
 	App          wire.AppID `json:"app"`

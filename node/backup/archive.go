@@ -41,6 +41,11 @@ type Options struct {
 	Passphrase string
 	// Make allows [Open] to create the archive if the location has none.
 	Make bool
+	// RequireEncryption refuses to create an archive without a passphrase. An existing one stays as it is.
+	RequireEncryption bool
+	// DefaultPassphrase, if not nil, is called when a passphrase is needed and Passphrase is empty. It returns "" if it
+	// has none.
+	DefaultPassphrase func() (string, error)
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
 	// AllowUnreadableErasures permits a restore although it cannot tell what was erased after the backup.
@@ -48,7 +53,7 @@ type Options struct {
 	// BringBack lists the ids of users and conversations whose erasures a restore does not repeat.
 	BringBack []string
 	// KeepFor is how long new backups are meant to be kept. The archive records this value in [Manifest.KeepFor], but
-	// does not enforce it.
+	// does not enforce it. Only a schedule sets it.
 	KeepFor time.Duration
 	// Cache holds summaries of the backups' manifests. It can be shared with an earlier Archive of the same location.
 	Cache *Cache
@@ -59,8 +64,7 @@ type Options struct {
 // keyName is the name of the file that holds the archive's encryption parameters, a [keyFile].
 const keyName = "key"
 
-// Open opens an archive.
-func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
+func newArchive(place Place, opts Options) *Archive {
 	if opts.Wall == nil {
 		opts.Wall = clock.System
 	}
@@ -68,7 +72,12 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 		opts.Say = func(string, ...any) {}
 	}
 	opts.Cache = cmp.Or(opts.Cache, new(Cache))
-	a := &Archive{location: place, opts: opts}
+	return &Archive{location: place, opts: opts}
+}
+
+// Open opens an archive.
+func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
+	a := newArchive(place, opts)
 	switch key, err := a.readKey(ctx); {
 	case errors.Is(err, fs.ErrNotExist):
 		return a, a.initialize(ctx)
@@ -76,16 +85,39 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 		return nil, err
 	case key.Salt == nil && opts.Passphrase != "":
 		return nil, errors.New("these backups are not encrypted: omit the passphrase, or use another location for encrypted backups")
-	case key.Salt != nil && opts.Passphrase == "":
-		return nil, ErrEncrypted
 	case key.Salt != nil:
-		keys, err := key.unlock(opts.Passphrase)
-		if err != nil {
+		if err := a.unlock(&key); err != nil {
 			return nil, err
 		}
-		a.useKeys(keys)
 	}
 	return a, nil
+}
+
+// unlock finds the keys of an encrypted archive.
+func (a *Archive) unlock(key *keyFile) error {
+	given := a.opts.Passphrase != ""
+	if err := a.needPassphrase(ErrEncrypted); err != nil {
+		return err
+	}
+	keys, err := key.unlock(a.opts.Passphrase)
+	switch {
+	case err == nil:
+		a.useKeys(keys)
+	case !given:
+		return ErrEncrypted
+	}
+	return err
+}
+
+// needPassphrase falls back on [Options.DefaultPassphrase]. It returns missing if there is no passphrase at all.
+func (a *Archive) needPassphrase(missing error) (err error) {
+	if a.opts.Passphrase == "" && a.opts.DefaultPassphrase != nil {
+		a.opts.Passphrase, err = a.opts.DefaultPassphrase()
+	}
+	if a.opts.Passphrase == "" {
+		return cmp.Or(err, missing)
+	}
+	return err
 }
 
 // initialize creates the key file of a new archive. It fails if the location already has backups, or if [Options.Make]
@@ -98,6 +130,10 @@ func (a *Archive) initialize(ctx context.Context) error {
 		return fmt.Errorf("the file %s is missing beside the backups: copy it, too", keyName)
 	case !a.opts.Make:
 		return ErrNone
+	case a.opts.RequireEncryption:
+		if err := a.needPassphrase(ErrNoPassphrase); err != nil {
+			return err
+		}
 	}
 	var key keyFile
 	if a.opts.Passphrase != "" {

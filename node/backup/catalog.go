@@ -11,8 +11,11 @@ import (
 // SettingSchedule is the cluster setting that holds the backup schedule as JSON.
 const SettingSchedule = "backup.schedule"
 
-// Admin holds the operators' keys, their single sign-on and the backup schedule. An ordinary restore ignores them. They
-// are restored only when a whole cluster is rebuilt with [Archive.Recover].
+// SettingCopy is the cluster setting that marks a whole cluster as a copy: see [Catalog.Copy].
+const SettingCopy = "backup.copy"
+
+// Admin holds the operators' keys, their single sign-on and the backup schedule. They are restored only into an empty
+// cluster.
 type Admin struct {
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"`
 	SSO          *cluster.SSO          `json:"sso,omitempty"`
@@ -31,7 +34,7 @@ func CatalogOf(t *cluster.Table) Catalog {
 	keys := slices.DeleteFunc(slices.Clone(t.OperatorKeys()), func(k cluster.OperatorKey) bool { return k.Link })
 	c := Catalog{
 		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: savedApps(t), Meta: cluster.AppStateOf(t),
-		Admin: &Admin{OperatorKeys: keys, Schedule: t.Setting(SettingSchedule)},
+		Admin: &Admin{OperatorKeys: keys, Schedule: t.Setting(SettingSchedule)}, Copy: t.Setting(SettingCopy) != "",
 	}
 	c.Admin.SSO, _ = t.SSO()
 	for _, n := range t.Nodes() {

@@ -28,7 +28,12 @@ const (
 	PathDone  = "/v1/cluster/backup/done"
 	PathStep  = "/v1/cluster/restore"
 	PathRows  = "/v1/cluster/restore/rows"
-	PathStore = "/v1/cluster/restore/file"
+	PathStore = "/v1/cluster/restore/file" // with the parameter "plan", it stores nothing, and responds with a [FilePlan]
+
+	PathPassphrase = "/v1/cluster/backup/passphrase" //nolint:gosec // a path
+	PathLocation   = "/v1/cluster/backup/location"
+	PathErasures   = "/v1/cluster/backup/erasures"
+	PathRecorded   = "/v1/cluster/backup/recorded"
 )
 
 func asJSON(v any) func(io.Writer) error {
@@ -74,20 +79,38 @@ func (r Remote) Step(ctx context.Context, s Step) error {
 	return discardResponse(r(ctx, PathStep, asJSON(s)))
 }
 
+// call sends a request as JSON, and decodes the response.
+func (r Remote) call(ctx context.Context, path string, request, into any) error {
+	response, err := r(ctx, path, asJSON(request))
+	if err != nil {
+		return err
+	}
+	if err = errors.Join(json.NewDecoder(response).Decode(into), discardResponse(response, nil)); err != nil {
+		return fmt.Errorf("read the response of %s: %w", path, err)
+	}
+	return nil
+}
+
+// StepResult is the response to a [Step].
+type StepResult struct {
+	Erasures []erased.Record `json:"erasures,omitempty"` // for StepCheck
+	Progress Progress        `json:"progress,omitempty"` // for StepProgress
+}
+
 var _ erasureKeeper = Remote(nil)
 
 // check implements erasureKeeper. An older node responds with an empty object.
 func (r Remote) check(ctx context.Context, s Step) ([]erased.Record, error) {
-	response, err := r(ctx, PathStep, asJSON(s))
-	if err != nil {
-		return nil, err
-	}
-	var known erased.List
-	err = json.NewDecoder(response).Decode(&known)
-	if err = errors.Join(err, discardResponse(response, nil)); err != nil {
-		return nil, fmt.Errorf("read the cluster's erasures: %w", err)
-	}
-	return known.Erasures, nil
+	var result StepResult
+	err := r.call(ctx, PathStep, s, &result)
+	return result.Erasures, err
+}
+
+// Progress implements Target.
+func (r Remote) Progress(ctx context.Context, s Step) (Progress, error) {
+	var result StepResult
+	err := r.call(ctx, PathStep, s, &result)
+	return result.Progress, err
 }
 
 // Rows implements Target.
@@ -98,7 +121,42 @@ func (r Remote) Rows(ctx context.Context, app wire.AppID, rows []byte) error {
 	}))
 }
 
+func storePath(f *File) string {
+	return PathStore + "?" + url.Values{"app": {string(f.App)}, "id": {f.ID}, "bucket": {f.Bucket}}.Encode()
+}
+
+// PlanFile implements Target.
+func (r Remote) PlanFile(ctx context.Context, f File) (FilePlan, error) {
+	var plan FilePlan
+	err := r.call(ctx, storePath(&f)+"&plan", struct{}{}, &plan)
+	return plan, err
+}
+
 // Store implements Target.
 func (r Remote) Store(ctx context.Context, f File, write func(io.Writer) error) error {
-	return discardResponse(r(ctx, PathStore+"?"+url.Values{"app": {string(f.App)}, "id": {f.ID}}.Encode(), write))
+	return discardResponse(r(ctx, storePath(&f), write))
+}
+
+// Passphrase returns the passphrase that the cluster keeps, or "".
+func (r Remote) Passphrase(ctx context.Context) (string, error) {
+	var kept map[string]string
+	err := r.call(ctx, PathPassphrase, struct{}{}, &kept)
+	return kept["passphrase"], err
+}
+
+// Remember makes the cluster remember a location.
+func (r Remote) Remember(ctx context.Context, l Location) error {
+	return discardResponse(r(ctx, PathLocation, asJSON(l)))
+}
+
+// Unrecorded returns the cluster's erasures, if some location lacks them.
+func (r Remote) Unrecorded(ctx context.Context) (Unrecorded, error) {
+	var all Unrecorded
+	err := r.call(ctx, PathErasures, struct{}{}, &all)
+	return all, err
+}
+
+// Recorded tells the cluster that a location has a version of the erasures.
+func (r Remote) Recorded(ctx context.Context, l Location, version string) error {
+	return discardResponse(r(ctx, PathRecorded, asJSON(Location{To: l.To, Archive: l.Archive, Erasures: version})))
 }

@@ -25,7 +25,8 @@ type Source interface {
 	// index that each shard had in the previous backup. The stream includes the Raft log entries since that index, if
 	// the log still has them. Shard 0 stands for the meta group, the Raft group that holds the cluster's metadata.
 	Copy(ctx context.Context, after []Shard) (io.ReadCloser, error)
-	// File returns a file's content. It fails with files.ErrAbsent if no node has it.
+	// File returns a file's content. It fails with files.ErrAbsent if no node has it. The content of a file in a
+	// bucket begins with its size, in 8 bytes.
 	File(ctx context.Context, f File) (io.ReadCloser, error)
 }
 
@@ -160,6 +161,9 @@ func (c *creation) copyShards(ctx context.Context, from Source, v *Inventory) (*
 		return nil, err
 	}
 	defer func() { _ = r.Close() }()
+	if c.m.Copy && v.HasOthers(&c.m.Catalog) {
+		return nil, ErrCopy
+	}
 	if err := c.checkMissing(previous); err != nil {
 		return nil, err
 	}
@@ -256,26 +260,35 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 	return err
 }
 
-// noteFile adds to the manifest the uploaded files that a row refers to. It skips files in an S3 bucket, because a
-// backup copies only the files on the nodes' disks.
+// noteFile adds to the manifest the uploaded files that a row refers to.
 func (c *creation) noteFile(key, value []byte) {
 	for at, content := range files.InRow(key, value) {
+		f := File{App: at.App, ID: at.ID, Bucket: content.Bucket}
 		if content.Bucket == "" {
-			c.m.Files = append(c.m.Files, File{App: at.App, ID: at.ID, Sum: Chunk(content.Sum), Size: content.Size})
+			f.Sum, f.Size = Chunk(content.Sum), content.Size
+		} else if content.Until == 0 {
+			f.Row = xxhash.Sum64(value)
 		}
+		c.m.Files = append(c.m.Files, f)
 	}
 }
 
 // copyFiles stores the files that the previous backup does not have.
 func (c *creation) copyFiles(ctx context.Context, from Source, previous *Manifest) error {
-	known := map[Chunk][]Chunk{}
+	known, inBuckets := map[Chunk][]Chunk{}, map[files.Place]File{}
 	for _, f := range previous.Files {
 		if !f.Lost && !slices.ContainsFunc(f.Parts, func(part Chunk) bool { return !c.have[part.name()] }) {
 			known[f.Sum] = f.Parts
+			if f.Bucket != "" {
+				inBuckets[f.place()] = f
+			}
 		}
 	}
 	for i := range c.m.Files {
 		f := &c.m.Files[i]
+		if f.Bucket != "" {
+			continue
+		}
 		if f.Parts = known[f.Sum]; f.Parts != nil {
 			c.m.Bytes += f.Size
 			continue
@@ -287,7 +300,7 @@ func (c *creation) copyFiles(ctx context.Context, from Source, previous *Manifes
 			return fmt.Errorf("file %s of app %s: %w", f.ID, f.App, err)
 		}
 	}
-	return nil
+	return c.copyBucketFiles(ctx, from, inBuckets)
 }
 
 func (c *creation) copyFile(ctx context.Context, from Source, f *File) error {
@@ -296,18 +309,24 @@ func (c *creation) copyFile(ctx context.Context, from Source, f *File) error {
 		return err
 	}
 	defer func() { _ = r.Close() }()
+	sum, err := c.storeParts(ctx, r, f)
+	if err == nil && sum != f.Sum {
+		return errors.New("the data from the node does not match the object's hash")
+	}
+	return err
+}
+
+// storeParts stores the next f.Size bytes of r as the parts of f, and returns their hash.
+func (c *creation) storeParts(ctx context.Context, r io.Reader, f *File) (Chunk, error) {
 	hash := sha256.New()
 	for left := f.Size; left > 0; left -= partBytes {
 		part := make([]byte, min(left, partBytes))
 		if _, err := io.ReadFull(io.TeeReader(r, hash), part); err != nil {
-			return err
+			return Chunk{}, err
 		}
 		if err := c.store(ctx, part, &f.Parts); err != nil {
-			return err
+			return Chunk{}, err
 		}
 	}
-	if Chunk(hash.Sum(nil)) != f.Sum {
-		return errors.New("the data from the node does not match the object's hash")
-	}
-	return nil
+	return Chunk(hash.Sum(nil)), nil
 }

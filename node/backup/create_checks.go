@@ -10,6 +10,9 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
+// ErrCopy refuses the backup of a cluster that is a [Catalog.Copy].
+var ErrCopy = errors.New(`this cluster is a restored copy, and the location holds another cluster's backups: use another location, or confirm the copy as the successor with "quorate app claim-files"`)
+
 // checkMissing refuses a backup that lacks shards, unless [Options.AllowMissingShards] is set. Even then, the new
 // backup must not lack a shard that the previous backup has. A restore uses the newest backup by default, so it would
 // miss that shard's data.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"path/filepath"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -39,6 +40,14 @@ func At(name string, getenv func(string) string) (Place, error) {
 		return nil, fmt.Errorf("%q is not a backup location: use a directory or s3://bucket/prefix", name)
 	}
 	return Directory{vfs.Default, name}, nil
+}
+
+// Absolute returns the name of a location in the form that is the same in every working directory.
+func Absolute(name string) string {
+	if absolute, err := filepath.Abs(name); err == nil && !strings.Contains(name, "://") {
+		return absolute
+	}
+	return strings.TrimRight(name, "/")
 }
 
 // Directory is a location on a file system.

@@ -2,6 +2,7 @@
 // location contains:
 //
 //	key              the encryption parameters, if any
+//	id               a random name, by which a cluster recognizes the location
 //	backups/ID       a [Manifest]: the apps, and the chunks of each shard and file
 //	chunks/ab/ab…    rows, raft log entries or parts of files, named by their hash
 //	erasures/…       the erasures that some backup predates, with hashes in place of ids
@@ -20,5 +21,6 @@
 //     checksums. One stripe is parity, so damage that is confined to one stripe can be corrected.
 //   - A restore writes through the Raft logs of the target cluster, so the target's nodes and shards can differ from
 //     those of the original cluster. An app becomes visible only when it is completely restored.
+//   - A backup has the files in a bucket too. A restore leaves those that the bucket still has, and stores the others.
 //   - A restore repeats the erasures that were recorded after its backup, before the app becomes visible.
 package backup

@@ -20,6 +20,9 @@ const keyRounds = 600_000 // of PBKDF2 with SHA-512
 // ErrEncrypted is the cause when encrypted backups are opened without a passphrase.
 var ErrEncrypted = errors.New("these backups are encrypted, and no passphrase was given")
 
+// ErrNoPassphrase is the cause when [Options.RequireEncryption] keeps a location from being created.
+var ErrNoPassphrase = errors.New("a new backup location is encrypted, and needs a passphrase")
+
 // ErrWrongPassphrase is the cause when a passphrase does not open encrypted backups.
 var ErrWrongPassphrase = errors.New("wrong passphrase for these backups")
 

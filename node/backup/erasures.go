@@ -106,7 +106,7 @@ func (a *Archive) writeErasures(ctx context.Context, records []erased.Record, ch
 }
 
 // noteErasure collects the record in a row of the cluster, if an earlier backup in the location needs it. This is how a
-// location without a schedule learns of erasures.
+// location catches up with the erasures from while it was out of reach.
 func (c *creation) noteErasure(key, value []byte) error {
 	text := erased.InRow(key, value)
 	if text == nil {

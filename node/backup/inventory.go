@@ -88,6 +88,9 @@ func (v *Inventory) Of(c *Catalog) *Series {
 	return v.find(func(s *Series) bool { return s.includes(c) })
 }
 
+// HasOthers reports whether the location holds backups that may be of another cluster than the catalog's.
+func (v *Inventory) HasOthers(c *Catalog) bool { return len(v.Of(c).Backups) < len(v.ids) }
+
 // Containing returns the series that contains the backup with the given ID, or an empty series.
 func (v *Inventory) Containing(id string) *Series {
 	return v.find(func(s *Series) bool { return s.index(id) >= 0 })

@@ -32,10 +32,15 @@ type Manifest struct {
 	// After lists the cluster's backups that already existed when this one was made, but have later dates. It records
 	// the true order when a clock was wrong.
 	After []string `json:"after,omitempty"`
-	// KeepFor is how long the backup is meant to be kept, according to the schedule that made it. It is 0 if no
-	// duration was given.
+	// KeepFor is how long the backup is meant to be kept, according to the schedule that made it. It is 0 for a
+	// manual backup, and for all backups of releases that did not record it.
 	KeepFor time.Duration `json:"keep_for,omitempty"`
+	// BucketError says why some files in a bucket could not be read.
+	BucketError string `json:"bucket_error,omitempty"`
 }
+
+// Scheduled reports whether a schedule is known to have made the backup.
+func (m *Manifest) Scheduled() bool { return m.KeepFor > 0 }
 
 // Catalog is the metadata that a cluster sends before its rows.
 type Catalog struct {
@@ -56,6 +61,10 @@ type Catalog struct {
 	// Backups from earlier versions have neither Disks nor Admin.
 	Disks []string `json:"disks,omitempty"`
 	Admin *Admin   `json:"admin,omitempty"`
+
+	// Copy means that the cluster was empty when it got another cluster's backup, and has not been confirmed as the
+	// successor. It may be a rehearsal, so it stays out of locations that hold other clusters' backups.
+	Copy bool `json:"copy,omitempty"`
 
 	// Offline marks a backup from the directories of stopped nodes. Its shards may be from different moments.
 	Offline bool `json:"offline,omitempty"`
@@ -98,7 +107,14 @@ type File struct {
 	Sum   Chunk      `json:"sum"`
 	Size  int64      `json:"size"`
 	Parts []Chunk    `json:"parts,omitempty"`
-	Lost  bool       `json:"lost,omitempty"` // no node had it
+	Lost  bool       `json:"lost,omitempty"` // neither a node nor the bucket had it
+
+	// Bucket is the bucket that held the file, if it was not on the nodes' disks. An older release ignores this field,
+	// but keeps the file's chunks.
+	Bucket string `json:"bucket,omitempty"`
+	// Row is a hash of the row that refers to a file in a bucket, because such a row has no hash of the content. It is 0
+	// while the upload may be unfinished.
+	Row uint64 `json:"row,omitempty"`
 }
 
 // chunks yields every chunk, with a description of the shard or file that it belongs to.

@@ -22,6 +22,8 @@ type Retention struct {
 	// location.
 	Keep int
 	Now  time.Time
+	// OnlyScheduled keeps all backups that are not [Manifest.Scheduled], and does not count them towards Keep.
+	OnlyScheduled bool
 	// Spare, if not nil, returns true for additional backups to keep.
 	Spare func(*Manifest) bool
 	// Orphans, if not nil, is called with the chunks that no manifest lists, and returns the chunks to delete. If
@@ -109,13 +111,14 @@ func unknownChunks(id string, cause error) error {
 
 // mark records which chunks a cluster's backups need. If prune is set, it also selects the backups to delete.
 func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
-	var kept []*Manifest // the good backups that are kept, newest first
+	var kept []*Manifest // the good backups that are kept and count, newest first
 	for _, summary := range slices.Backward(s.Backups) {
 		m, err := p.readManifest(ctx, summary.ID)
 		if err != nil {
 			return unknownChunks(summary.ID, err)
 		}
-		keep := !prune || p.keeps(summary, kept)
+		counts := !p.OnlyScheduled || m.Scheduled()
+		keep := !prune || !counts || p.keeps(summary, kept)
 		for c := range m.chunks {
 			name := c.name()
 			p.needed[name] = p.needed[name] || keep
@@ -123,10 +126,11 @@ func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
 		if !keep {
 			p.old = slices.Insert(p.old, 0, m.ID)
 		} else if len(m.Missing) == 0 && !InFuture(m.ID, p.Now) && m.checkChunks(p.stored) == nil {
-			kept = append(kept, summary)
+			if p.good++; counts {
+				kept = append(kept, summary)
+			}
 		}
 	}
-	p.good += len(kept)
 	return nil
 }
 

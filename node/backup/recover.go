@@ -47,8 +47,59 @@ func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 func (a *Archive) Recover(ctx context.Context, to Target, m *Manifest) (Restored, error) {
 	r := &restoration{Archive: a, to: to, m: m}
 	r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, m, f) }
-	err := r.load(ctx, r.restoreOperatorKeys, r.restoreSSO, r.restoreAuditLog, r.repeatErasures)
+	err := r.loadCluster(ctx)
 	return r.done, err
+}
+
+func (r *restoration) loadCluster(ctx context.Context) error {
+	return r.load(ctx, r.restoreOperatorKeys, r.restoreSSO, r.restoreAuditLog, r.repeatErasures, func(ctx context.Context) error {
+		return r.to.Step(ctx, r.stepFor(StepLoaded, cluster.App{}))
+	})
+}
+
+// Progress says how far a cluster is from being rebuilt from a backup.
+type Progress string
+
+// The values of Progress.
+const (
+	InUse  Progress = ""       // the cluster has data, has been rebuilt before, or made the backup
+	Empty  Progress = "empty"  // it can be rebuilt
+	Loaded Progress = "loaded" // a restore of this backup was interrupted while it opened the apps
+)
+
+// Recovery has the caller's part in a restore that finds an empty cluster.
+type Recovery struct {
+	// Check is called first, and may refuse the backup.
+	Check func(*Manifest) error
+	// BeforeOpen may change the apps' records before clients can use them.
+	BeforeOpen func(*Manifest)
+}
+
+// run restores the chosen backup. It rebuilds the whole cluster if that is empty.
+func (r *restoration) run(ctx context.Context) (err error) {
+	progress := InUse
+	if r.Recovery != nil && r.App == "" && r.Conversation == "" {
+		if progress, err = r.to.Progress(ctx, r.stepFor(StepProgress, cluster.App{})); err != nil {
+			return err
+		}
+	}
+	if progress == InUse {
+		return r.load(ctx, r.repeatErasures, r.step(StepEnd))
+	}
+	if err := r.Recovery.Check(r.m); err != nil {
+		return err
+	}
+	if progress == Loaded {
+		r.opts.Say("finishing the interrupted restore of backup %s", r.m.ID)
+		err = r.chooseApps(ctx)
+	} else {
+		err = r.loadCluster(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	r.Recovery.BeforeOpen(r.m)
+	return r.step(StepEnd)(ctx)
 }
 
 // FinishRecovery opens the apps that [Archive.Recover] has restored, so that clients can use them. It may be repeated.

@@ -21,7 +21,12 @@ type Target interface {
 	Step(ctx context.Context, s Step) error
 	// Rows writes database rows of an app, encoded with [AppendRow].
 	Rows(ctx context.Context, app wire.AppID, rows []byte) error
-	// Store stores an uploaded file. It calls write to get the content, and may call it more than once.
+	// Progress sends a [StepProgress].
+	Progress(ctx context.Context, s Step) (Progress, error)
+	// PlanFile asks what to do with a file that was in a bucket.
+	PlanFile(ctx context.Context, f File) (FilePlan, error)
+	// Store stores an uploaded file, in f.Bucket or on the nodes' disks. It calls write to get the content, and may call
+	// it more than once.
 	Store(ctx context.Context, f File, write func(io.Writer) error) error
 }
 
@@ -58,9 +63,13 @@ const (
 	StepPurge    = "purge"    // removes what those erasures have deleted from the disks
 	StepEnd      = "end"
 
-	// Only a new cluster accepts these two steps, between StepBegin and StepEnd. The field App is unused.
+	// StepProgress changes nothing, and is answered with a [Progress]. The field App is unused.
+	StepProgress = "progress"
+
+	// Only a new cluster accepts these steps, between StepBegin and StepEnd. The field App is unused.
 	StepOperatorKeys = "operator_keys"
 	StepAudit        = "audit"
+	StepLoaded       = "loaded" // only StepEnd is left to do
 )
 
 // Wanted selects what to restore. Its zero value selects all of the newest backup.
@@ -75,6 +84,8 @@ type Wanted struct {
 	// replaces its keys with the keys from the backup. Further requests with the caller's master key might then be
 	// refused.
 	Caller wire.AppID
+	// Recovery, if not nil, lets a restore of all apps into an empty cluster do what [Archive.Recover] does.
+	Recovery *Recovery
 }
 
 // Restored summarizes a completed restore.
@@ -85,6 +96,9 @@ type Restored struct {
 	Files  int          `json:"files"`
 	// Erasures counts the users and conversations in the backup that were erased after it, and now again.
 	Erasures int `json:"erasures"`
+
+	// FromBucketToDisks counts the files that were in a bucket, and are now on the nodes' disks: see [FilePlan].
+	FromBucketToDisks int `json:"from_bucket_to_disks,omitempty"`
 
 	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // the shards that the backup lacks
 
@@ -104,6 +118,8 @@ type restoration struct {
 
 	empty    map[wire.AppID]bool // see [Step.Empty]
 	erasures []state.Erasure     // those that the restore repeats
+
+	moved map[files.Place]files.Content // the files that have left their bucket
 }
 
 // Restore restores a backup into a cluster. Repeating the call completes an interrupted restore.
@@ -119,7 +135,7 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 		r.rows = past.rows
 	}
 	if err == nil {
-		err = r.load(ctx, r.repeatErasures, r.step(StepEnd))
+		err = r.run(ctx)
 	}
 	return r.done, err
 }
@@ -253,12 +269,17 @@ func (r *restoration) restoreSettings(ctx context.Context) error {
 }
 
 func (r *restoration) restoreFiles(ctx context.Context) error {
+	r.moved = map[files.Place]files.Content{}
 	for _, f := range r.m.Files {
 		if f.Lost || !r.needs(f) || !slices.Contains(r.done.Apps, f.App) {
 			continue
 		}
-		if err := r.to.Store(ctx, f, func(w io.Writer) error { return r.writeFile(ctx, w, f.Parts) }); err != nil {
+		stored, err := r.restoreFile(ctx, f)
+		if err != nil {
 			return fmt.Errorf("file %s of app %s: %w", f.ID, f.App, err)
+		}
+		if !stored {
+			continue
 		}
 		if r.done.Files++; r.done.Files%1000 == 0 {
 			r.opts.Say("%d files restored", r.done.Files)
@@ -270,7 +291,7 @@ func (r *restoration) restoreFiles(ctx context.Context) error {
 // needs reports whether the restored rows might refer to a file. Restoring an unneeded file is harmless, because the
 // nodes garbage-collect unreferenced files later.
 func (r *restoration) needs(f File) bool {
-	return r.Conversation == "" || files.Place{App: f.App, ID: f.ID}.Slot() == wire.SlotOf(f.App, string(r.Conversation))
+	return r.Conversation == "" || f.place().Slot() == wire.SlotOf(f.App, string(r.Conversation))
 }
 
 func (r *restoration) writeFile(ctx context.Context, w io.Writer, parts []Chunk) error {
@@ -323,7 +344,7 @@ func (r *restoration) sendPass(ctx context.Context, pass int) error {
 		if !ok || !r.selects(&o) || o.Pass() != pass {
 			return nil
 		}
-		waiting[o.App] = AppendRow(waiting[o.App], key, value)
+		waiting[o.App] = AppendRow(waiting[o.App], key, files.MoveInRow(key, value, r.moved))
 		r.done.Rows++
 		if size += len(key) + len(value); size < MaxFrameBytes/4 {
 			return nil

@@ -93,3 +93,34 @@ func InRow(key, value []byte) iter.Seq2[Place, Content] {
 		}
 	}
 }
+
+// MoveInRow returns a row's value after some files have left their bucket. The parameter moved has the hash, the size
+// and the new bucket, if any, of each. The row may be of any kind.
+func MoveInRow(key, value []byte, moved map[Place]Content) []byte {
+	if len(moved) == 0 {
+		return value
+	}
+	if file, ok := state.FileInRow(key, value); ok {
+		return file.WithBlobs(func(b *state.Blob) {
+			at, _ := Locate(file, *b)
+			if to, ok := moved[at]; ok && b.Bucket != "" {
+				if b.Bucket = to.Bucket; to.Bucket == "" {
+					b.Sum, b.Size = to.Sum[:], to.Size
+				}
+			}
+		})
+	}
+	at, object := document.InRow(key, value, Class, RetainedClass)
+	to, ok := moved[Place{App: at.App, ID: at.ID}]
+	if !ok {
+		return value
+	}
+	old, _ := ContentOf(object.Column(ColumnContent))
+	if old.Bucket == "" {
+		return value
+	}
+	if to.Bucket != "" {
+		to.Size, to.Until = old.Size, old.Until
+	}
+	return object.WithColumn(ColumnContent, to.Column())
+}

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A backup refers to the files in a bucket without copying them, so a cluster that is restored from the backup shares
+// A restore leaves the files that a bucket still has where they are, so the restored cluster shares
 // those files with the original cluster. A marker object in the bucket records which cluster is allowed to delete an
 // app's files.
 //
@@ -115,6 +115,36 @@ func (s *S3) checkOwner(ctx context.Context, content Content, app wire.AppID) (c
 		owner = ""
 	}
 	return false, &notOwnerError{app: app, bucket: content.Bucket, owner: owner}
+}
+
+// RestoreBucket returns the bucket that a restore may change for an app: the configured one, unless its marker names
+// another cluster. It returns "" if there is none.
+func (s *S3) RestoreBucket(ctx context.Context, app wire.AppID) (string, error) {
+	owner, err := s.readMarker(ctx, Content{Bucket: s.name}, app)
+	if owner != "" {
+		_, err = s.checkOwner(ctx, Content{Bucket: s.name}, app)
+	}
+	switch {
+	case errors.Is(err, ErrNotOwner):
+		return "", nil
+	case err != nil:
+		return "", err
+	}
+	return s.name, nil
+}
+
+// RemoveRestored deletes a file that a restore may have written, because its owner was erased after the backup.
+func (s *S3) RemoveRestored(ctx context.Context, at Place, c Content) error {
+	if c.Bucket != s.name {
+		return nil
+	}
+	if bucket, err := s.RestoreBucket(ctx, at.App); bucket == "" {
+		return err
+	}
+	if err := s.bucket.Delete(ctx, at.key()); err != nil {
+		return bucketError(ctx, s.bucket, s.name, err)
+	}
+	return nil
 }
 
 // TakeOver makes this cluster the owner of an app's files in a bucket, regardless of the previous owner. An empty

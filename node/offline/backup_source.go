@@ -222,6 +222,9 @@ func writeFrames(ctx context.Context, w io.Writer, catalog *backup.Catalog, repl
 
 // File implements [backup.Source].
 func (b *BackupSource) File(_ context.Context, f backup.File) (io.ReadCloser, error) {
+	if f.Bucket != "" {
+		return nil, files.ErrAbsent
+	}
 	for _, s := range b.stores {
 		r, err := files.OpenStored(readOnlyFS{vfs.Default}, filepath.Join(s.dir, "files"), files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
 		switch {

@@ -41,6 +41,9 @@ func (p *People) mailTo(ctx context.Context, v *Visit, u *User, purpose Purpose)
 	if mailer.CheckRecipient(s.To) != nil {
 		return ErrBadEmail
 	}
+	if v.Muted {
+		return ErrNotSent
+	}
 	s.VerifyOnly = purpose == ToVerify
 	return p.issueCode(ctx, v, s, func(code string, _ time.Duration, _ *usage) error {
 		if err := p.smtp.Send(ctx, settings, v.message(u, purpose, code)); err != nil {

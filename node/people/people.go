@@ -91,6 +91,7 @@ type Visit struct {
 	From     string     // the client's network address; empty: unknown
 	Rules    Rules      // permissions of the account class; nil: none
 	Hooks    Hooks      // nil: none are called
+	Muted    bool       // see [appsettings.Muted]
 }
 
 // Errors of account operations. Errors of the store are passed through. A duplicate unique value is reported as a

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/keyedsem"
 	"github.com/quorate/quorate/outbound"
 )
@@ -32,6 +33,9 @@ var ErrServer = errors.New("the app's server (users.webhook) does not answer")
 func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]any) (status int, response []byte, err error) {
 	if v.Settings.Webhook == "" || p.opts.Ask == nil {
 		return 0, nil, ErrNoServer
+	}
+	if v.Muted {
+		return 0, nil, fmt.Errorf("%w: %w", ErrServer, appsettings.ErrMuted)
 	}
 	request["app"] = v.App
 	body, err := json.Marshal(request)

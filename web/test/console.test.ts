@@ -243,6 +243,8 @@ describe.skipIf(!hasChromium)("the console, in Chromium", () => {
     await tab.sees("absolute directory", tab.dialog);
     await tab.inspect("dialog");
     await tab.confirm({ Location: dir });
+    await tab.sees("needs a passphrase", tab.dialog);
+    await tab.confirm({ "New passphrase": "correct horse battery staple" });
     await tab.dialog.waitFor({ state: "detached" });
     await tab.act("Back up now");
     const id = await tab

@@ -30,7 +30,8 @@ podSecurityContext: {}
 backup:
   # A Secret with the key "passphrase". Storage pods get it as /etc/quorate/backup/passphrase: name that file
   # in "quorate backup schedule --passphrase-file". The other backup commands use it by themselves, and so does
-  # a schedule that QUORATE_BACKUP_TO sets in env or storage.env.
+  # a schedule that QUORATE_BACKUP_TO sets in env or storage.env. Without a passphrase, that schedule starts no new
+  # location, unless QUORATE_BACKUP_UNENCRYPTED is true.
   passphraseSecret: ""
 
 storage:

@@ -150,7 +150,7 @@ func describeErasure(body []byte, q *audit.Request) {
 	}
 }
 
-// describeSchedule records a backup schedule. It hides a location that may contain credentials.
+// describeSchedule records a backup schedule or location. It hides a location that may contain credentials.
 func describeSchedule(body []byte, q *audit.Request) {
 	var schedule adminapi.BackupSchedule
 	_ = json.Unmarshal(body, &schedule) // the handler reports a malformed body

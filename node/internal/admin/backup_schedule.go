@@ -1,13 +1,16 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/backups"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -20,12 +23,14 @@ import (
 type BackupSchedule struct {
 	meta *cluster.Meta
 	send peer.Transport
+
+	locations *backups.Locations
 }
 
 // NewBackupSchedule returns the handler. The transport send must be able to reach this node itself, as well as its
 // peers.
-func NewBackupSchedule(meta *cluster.Meta, send peer.Transport) *BackupSchedule {
-	return &BackupSchedule{meta: meta, send: send}
+func NewBackupSchedule(meta *cluster.Meta, send peer.Transport, locations *backups.Locations) *BackupSchedule {
+	return &BackupSchedule{meta: meta, send: send, locations: locations}
 }
 
 // collect returns the cluster's schedule, and the state of the backup jobs on all storage nodes.
@@ -33,6 +38,7 @@ func (h *BackupSchedule) collect(ctx context.Context) adminapi.Backups {
 	table := h.meta.Table()
 	responses, missing := peer.Gather[backups.Response](ctx, h.send, peer.Members(table), route.MethodBackups, backups.Request{})
 	all := adminapi.Backups{Schedule: backups.StoredSchedule(table), Jobs: []adminapi.BackupJob{}, Missing: missing}
+	all.Locations, all.Muted = backups.DescribeLocations(table), backups.MutedApps(table)
 	for _, response := range responses {
 		all.Jobs = append(all.Jobs, response.Jobs...)
 	}
@@ -71,36 +77,106 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 	if !httpjson.Read(rw, r, &request) || !h.refresh(rw, r) {
 		return
 	}
-	schedule, inherited := request.BackupSchedule, ""
-	switch last := backups.PassphraseFile(h.meta.Table()); {
-	case request.Unencrypted && schedule.PassphraseFile != "":
-		httpjson.Error(rw, http.StatusBadRequest, errors.New("an unencrypted schedule cannot have a passphrase file"))
-		return
-	case !request.Unencrypted && schedule.PassphraseFile == "" && last != "":
-		schedule.PassphraseFile = last
-		inherited = fmt.Sprintf(`. The schedule keeps the passphrase file %s, unless you name another, or ask for unencrypted backups with --unencrypted ("unencrypted":true)`, last)
-	}
-	command, err := backups.StoreSchedule(h.meta.Table(), &schedule)
-	if err != nil {
+	schedule := &request.BackupSchedule
+	schedule.KeptPassphrase, request.Passphrase = false, strings.TrimSpace(request.Passphrase)
+	if _, err := backups.StoreSchedule(h.meta.Table(), schedule); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	// Each node that will write backups first tests the backup location. The first test of a new location creates the
-	// location's key. So the nodes run their tests one at a time: if they share the location, only one of them creates
-	// the key.
-	for _, id := range backups.Writers(h.meta.Table(), &schedule) {
-		switch response, err := h.call(r.Context(), id, backups.Request{Check: &schedule}); {
-		case err != nil:
-			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s did not check the location: try again, or name other nodes (%w)", id, err))
-			return
-		case response.Error != "":
-			httpjson.Error(rw, http.StatusConflict, fmt.Errorf("node %s cannot use the location: %s%s", id, response.Error, inherited))
-			return
-		}
+	named := schedule.PassphraseFile
+	if status, err := h.chooseEncryption(r.Context(), &request); err != nil {
+		httpjson.Error(rw, status, err)
+		return
 	}
-	if proposeMeta(rw, r, h.meta, command) {
+	// The check may encrypt a location with the passphrase and then fail, so the first passphrase is kept at once.
+	keep := backups.KeepPassphrase(request.Passphrase)
+	if keep.Value != "" && backups.KeptPassphrase(h.meta.Table()) == "" && !proposeMeta(rw, r, h.meta, keep) {
+		return
+	}
+	if err := h.check(r.Context(), &request); err != nil {
+		if schedule.PassphraseFile != named {
+			err = fmt.Errorf(`%w. The schedule keeps the passphrase file %s, unless you name another, or ask for unencrypted backups with --unencrypted ("unencrypted":true)`, err, schedule.PassphraseFile)
+		}
+		httpjson.Error(rw, http.StatusConflict, err)
+		return
+	}
+	command, err := backups.StoreSchedule(h.meta.Table(), schedule)
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+	} else if (keep.Value == "" || proposeMeta(rw, r, h.meta, keep)) && proposeMeta(rw, r, h.meta, command) {
 		h.list(rw, r)
 	}
+}
+
+// check makes each node that will write backups test the location. The first test of a new location creates the
+// location's key. So the nodes run their tests one at a time: if they share the location, only one of them creates the
+// key.
+func (h *BackupSchedule) check(ctx context.Context, request *adminapi.NewBackupSchedule) error {
+	passphrase := cmp.Or(request.Passphrase, backups.KeptPassphrase(h.meta.Table())) // the node's table may be behind
+	_, err := h.askWriters(ctx, &request.BackupSchedule, backups.Request{Check: &request.BackupSchedule, Passphrase: passphrase})
+	return err
+}
+
+func (h *BackupSchedule) askWriters(ctx context.Context, s *adminapi.BackupSchedule, request backups.Request) (all []backups.Response, _ error) {
+	for _, id := range backups.Writers(h.meta.Table(), s) {
+		switch response, err := h.call(ctx, id, request); {
+		case err != nil:
+			return nil, fmt.Errorf("node %s did not check the location: try again, or name other nodes (%w)", id, err)
+		case response.Error != "":
+			return nil, fmt.Errorf("node %s cannot use the location: %s", id, response.Error)
+		default:
+			all = append(all, response)
+		}
+	}
+	return all, nil
+}
+
+// chooseEncryption completes the request's schedule as [adminapi.NewBackupSchedule] describes. An error comes with the
+// status of the response.
+func (h *BackupSchedule) chooseEncryption(ctx context.Context, request *adminapi.NewBackupSchedule) (int, error) {
+	s, table := &request.BackupSchedule, h.meta.Table()
+	switch last := backups.StoredSchedule(table); {
+	case request.Unencrypted && s.PassphraseFile+request.Passphrase != "":
+		return http.StatusBadRequest, errors.New("an unencrypted schedule cannot have a passphrase file or a passphrase")
+	case s.PassphraseFile != "" && request.Passphrase != "":
+		return http.StatusBadRequest, errors.New("give a passphrase file or a passphrase, not both")
+	case request.Unencrypted, s.PassphraseFile != "":
+		return 0, nil
+	case request.Passphrase != "":
+		return useKeptPassphrase(table, s, true)
+	case last != nil && last.To == s.To && !last.Encrypted():
+		return 0, nil
+	}
+	if s.PassphraseFile = backups.PassphraseFile(table); s.PassphraseFile != "" {
+		return 0, nil
+	}
+	return h.followLocation(ctx, s)
+}
+
+// followLocation chooses the encryption of a schedule by what its location holds.
+func (h *BackupSchedule) followLocation(ctx context.Context, s *adminapi.BackupSchedule) (int, error) {
+	found, err := h.askWriters(ctx, s, backups.Request{Probe: s})
+	kept := backups.KeptPassphrase(h.meta.Table()) != ""
+	switch {
+	case err != nil:
+		return http.StatusConflict, err
+	case slices.ContainsFunc(found, func(r backups.Response) bool { return r.Plain }):
+		return 0, nil
+	case !kept && slices.ContainsFunc(found, func(r backups.Response) bool { return r.Encrypted }):
+		return http.StatusConflict, errors.New(`the location is encrypted: give its passphrase with --passphrase-file ("passphrase_file" or "passphrase")`)
+	}
+	return useKeptPassphrase(h.meta.Table(), s, kept)
+}
+
+func useKeptPassphrase(table *cluster.Table, s *adminapi.BackupSchedule, exists bool) (int, error) {
+	switch {
+	case !cluster.Knows(table, backups.KeptPassphraseLevel):
+		return http.StatusConflict, errors.New(`the cluster keeps no passphrase until its upgrade is complete: use --passphrase-file ("passphrase_file"), or --unencrypted ("unencrypted":true)`)
+	case !exists:
+		return http.StatusPreconditionRequired, fmt.Errorf("%w: give one for the cluster to keep, name a passphrase file, or ask for unencrypted backups", backup.ErrNoPassphrase)
+	}
+	s.KeptPassphrase = true
+	return 0, nil
 }
 
 func (h *BackupSchedule) remove(rw http.ResponseWriter, r *http.Request) {

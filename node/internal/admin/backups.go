@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/internal/erased"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
@@ -32,17 +31,19 @@ const (
 type Restorer interface {
 	// Step begins, continues or ends a restore.
 	Step(ctx context.Context, s *backup.Step) error
-	// Erasures returns the cluster's records of the erasures in an app, even if the app has been deleted.
-	Erasures(ctx context.Context, app wire.AppID) ([]erased.Record, error)
+	// Result returns the response to a step that has succeeded.
+	Result(ctx context.Context, s *backup.Step) (backup.StepResult, error)
 	// Begun returns an error unless a restore of the app is in progress.
 	Begun(ctx context.Context, app wire.AppID) error
 	// Rows writes a batch of the app's rows. The batch is encoded as one frame of the backup stream.
 	Rows(ctx context.Context, app wire.AppID, frame []byte) error
 }
 
-// FileStore stores uploaded files.
+// FileStore stores the uploaded files of a restore.
 type FileStore interface {
-	Put(ctx context.Context, at files.Place, r io.Reader) (files.Content, error)
+	// PlanRestore says whether a bucket still has a file. If not, into is the bucket for it, or "" for the nodes' disks.
+	PlanRestore(ctx context.Context, at files.Place, bucket string) (present bool, into string, _ error)
+	PutRestored(ctx context.Context, at files.Place, bucket string, r io.Reader) error
 }
 
 // Backups is the server side of [backup.Remote]. It streams the data for a backup, and receives the data of a restore.
@@ -80,6 +81,10 @@ func (h *Backups) copyFile(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	content, err := h.source.File(r.Context(), f)
+	if errors.Is(err, files.ErrBucket) && !errors.Is(err, files.ErrSilent) { // a retry would not help
+		httpjson.Error(rw, http.StatusConflict, err)
+		return
+	}
 	if err != nil && !errors.Is(err, files.ErrAbsent) {
 		unavailable(rw, err)
 		return
@@ -110,12 +115,12 @@ func (h *Backups) restoreStep(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	var known erased.List
+	var result backup.StepResult
 	err := h.restorer.Step(ctx, &s)
-	if err == nil && s.Do == backup.StepCheck {
-		known.Erasures, err = h.restorer.Erasures(ctx, s.App.ID)
+	if err == nil {
+		result, err = h.restorer.Result(ctx, &s)
 	}
-	respondIdempotent(rw, known, err)
+	respondIdempotent(rw, result, err)
 }
 
 func (h *Backups) restoreRows(rw http.ResponseWriter, r *http.Request) {
@@ -133,8 +138,13 @@ func (h *Backups) restoreFile(rw http.ResponseWriter, r *http.Request) {
 	at := files.Place{App: wire.AppID(r.URL.Query().Get("app")), ID: r.URL.Query().Get("id")}
 	_ = http.NewResponseController(rw).SetReadDeadline(time.Now().Add(time.Hour))
 	err := h.restorer.Begun(r.Context(), at.App)
-	if err == nil {
-		_, err = h.files.Put(r.Context(), at, r.Body)
+	var plan backup.FilePlan
+	switch bucket := r.URL.Query().Get("bucket"); {
+	case err != nil:
+	case r.URL.Query().Has("plan"):
+		plan.Present, plan.Bucket, err = h.files.PlanRestore(r.Context(), at, bucket)
+	default:
+		err = h.files.PutRestored(r.Context(), at, bucket, r.Body)
 	}
-	respondIdempotent(rw, struct{}{}, err)
+	respondIdempotent(rw, plan, err)
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// FileOwner makes this cluster the owner of an app's files in an S3 bucket. Several clusters can share those files, for
-// example after a restore, and only the owner deletes them.
+// FileOwner confirms a restored app as the successor of its original. That unmutes it, and makes this cluster the owner
+// of its files in an S3 bucket. Several clusters can share those files, and only the owner deletes them.
 type FileOwner struct {
 	table    func() *cluster.Table
 	takeOver func(ctx context.Context, app wire.AppID, bucket string) error

@@ -30,6 +30,10 @@ func (h *Mail) test(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	app := callerApp(h.table(), r)
+	if appsettings.Muted(app.Settings) {
+		httpjson.Error(rw, http.StatusConflict, appsettings.ErrMuted)
+		return
+	}
 	settings := appsettings.Parse(app.Settings).Users.Mail
 	message := mailer.Template{
 		Subject: "Test mail from {{appname}}",

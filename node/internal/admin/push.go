@@ -107,6 +107,8 @@ func (h *Push) test(rw http.ResponseWriter, r *http.Request) {
 	}
 	app := callerApp(h.meta.Table(), r)
 	switch devices, configured, err := h.send(r.Context(), &app, request.User, request.Text); {
+	case errors.Is(err, appsettings.ErrMuted):
+		httpjson.Error(rw, http.StatusConflict, err)
 	case err != nil:
 		writePushError(rw, err)
 	case !configured:

@@ -122,6 +122,10 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST " + backup.PathCopy, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyShards, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathFile, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Backups.copyFile, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathDone, Access: Operator, Handle: h.Reclaim.backupStored},
+		{Pattern: "POST " + backup.PathPassphrase, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Schedule.passphrase, AfterUpgrade: true},
+		{Pattern: "POST " + backup.PathErasures, Access: Operator, Effect: audit.ReadsSecrets, Handle: h.Schedule.unrecorded},
+		{Pattern: "POST " + backup.PathLocation, Access: Operator, Describe: describeSchedule, Handle: h.Schedule.remember},
+		{Pattern: "POST " + backup.PathRecorded, Access: Operator, Describe: describeSchedule, Handle: h.Schedule.recorded},
 		{Pattern: "POST " + backup.PathStep, Access: Operator, GivesKeys: true, Describe: describeRestore, Handle: h.Backups.restoreStep, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathRows, Access: Operator, Repeated: true, Handle: h.Backups.restoreRows, AfterUpgrade: true},
 		{Pattern: "POST " + backup.PathStore, Access: Operator, Repeated: true, Handle: h.Backups.restoreFile, AfterUpgrade: true},
@@ -185,5 +189,6 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/cluster/backups", Access: Operator, Handle: h.Schedule.start},
 		{Pattern: "PUT /v1/cluster/backups/schedule", Access: Operator, GivesKeys: true, Describe: describeSchedule, Handle: h.Schedule.set},
 		{Pattern: "DELETE /v1/cluster/backups/schedule", Access: Operator, Handle: h.Schedule.remove},
+		{Pattern: "DELETE /v1/cluster/backups/locations/{location}", Access: Operator, Handle: h.Schedule.forget},
 	}
 }

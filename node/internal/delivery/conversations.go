@@ -33,6 +33,9 @@ type ConversationOptions struct {
 	// entry. Background is used to save a sink's cursor once the cursor has caught up with the newest event. If
 	// Background is nil, such a cursor is saved without delay, like any other.
 	Background Propose
+	// Muted reports whether an app's events must wait. An app is only ever muted before its first sink starts. Muted may
+	// be nil.
+	Muted func(wire.AppID) bool
 }
 
 // Propose submits a command to the shard on behalf of an app. It returns a refusal as an error.

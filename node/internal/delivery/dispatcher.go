@@ -116,6 +116,9 @@ func (t *dispatcher) run(ctx context.Context) {
 	}
 }
 
+// mutedPoll is how often the dispatcher of a muted app checks whether it may begin.
+const mutedPoll = time.Second
+
 // lead loads the stored cursor and retry queue, and runs rounds until an error occurs or ctx is done.
 func (t *dispatcher) lead(ctx context.Context) error {
 	cursor, rows, err := t.owner.loadCursor(t.key)
@@ -141,6 +144,10 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	for ctx.Err() == nil {
 		if err := t.storeTypes(ctx); err != nil {
 			return err
+		}
+		if muted := t.owner.opts.Muted; muted != nil && muted(t.key.app) { // the stored cursor keeps the events for later
+			_ = clock.Sleep(ctx, mutedPoll)
+			continue
 		}
 		more, err := t.runRound(ctx)
 		if err != nil {

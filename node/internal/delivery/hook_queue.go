@@ -117,7 +117,7 @@ func (r *HookQueue) Reason(app wire.AppID) string {
 		return d.lastFailure()
 	}
 	if !slices.Contains(r.apps, app) {
-		return "the app has no engine or no hook key: see leancloud.upstream and leancloud.hooks.*"
+		return "the app is a muted copy, or has no engine or no hook key: see leancloud.upstream and leancloud.hooks.*"
 	}
 	return ""
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/internal/router/peer"
@@ -74,7 +75,7 @@ func (m *Manager) Run(ctx context.Context) error {
 // NewShard creates the [Shard] that delivers the events of a replica. It is called while the replica is being opened.
 func (m *Manager) NewShard(st *state.State, logger *slog.Logger) *Shard {
 	conversations := NewConversations(st, ConversationOptions{
-		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor,
+		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor, Muted: m.muted,
 	})
 	conversations.Want(m.current())
 	return &Shard{Conversations: conversations, Hooks: newHookQueue(st.Documents, hookOptions{
@@ -84,6 +85,11 @@ func (m *Manager) NewShard(st *state.State, logger *slog.Logger) *Shard {
 			return err
 		},
 	})}
+}
+
+func (m *Manager) muted(id wire.AppID) bool {
+	app, ok := m.opts.Meta.Table().App(id)
+	return ok && appsettings.Muted(app.Settings)
 }
 
 // Start makes a shard deliver its events whenever its replica leads.
@@ -124,7 +130,7 @@ func (m *Manager) update() {
 	sinks := m.current()
 	var hookApps []wire.AppID
 	for _, app := range m.opts.Meta.Table().Apps() {
-		if m.opts.HasHooks(app.ID) {
+		if m.opts.HasHooks(app.ID) && !appsettings.Muted(app.Settings) {
 			hookApps = append(hookApps, app.ID)
 		}
 	}

@@ -3,6 +3,7 @@ package leanrest
 import (
 	"errors"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/lean/leansign"
@@ -53,5 +54,5 @@ func sessionOf(q *request) string {
 // the app and the client's address, but no user.
 func anonymousVisit(q *request) *people.Visit {
 	keys := auth.KeysOf(&q.app)
-	return &people.Visit{App: q.app.ID, AppName: q.app.Name, Settings: q.settings.Users, Secret: keys.MasterKey, From: clientAddress(q.http)}
+	return &people.Visit{App: q.app.ID, AppName: q.app.Name, Settings: q.settings.Users, Secret: keys.MasterKey, From: clientAddress(q.http), Muted: appsettings.Muted(q.app.Settings)}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/node/upstream"
@@ -38,6 +39,9 @@ func callFunction(q *request) (any, error) {
 func (q *request) forwardUpstream(rw http.ResponseWriter) error {
 	if _, inner := rw.(*responseBuffer); inner {
 		return badRequest(codeOther, "nothing was done: ask the app's own server in a request of its own")
+	}
+	if appsettings.Muted(q.app.Settings) {
+		return &failure{status: http.StatusServiceUnavailable, code: codeOther, text: appsettings.ErrMuted.Error()}
 	}
 	to, err := upstreamURL(q.settings.REST.Upstream, q.http.URL)
 	if err != nil {

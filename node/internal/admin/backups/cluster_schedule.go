@@ -21,6 +21,22 @@ const SettingSchedule = backup.SettingSchedule
 // settingPassphraseFile is the cluster setting that remembers the passphrase file of a removed schedule.
 const settingPassphraseFile = "backup.passphrase-file"
 
+// settingPassphrase is the cluster setting that holds the passphrase which the cluster keeps. An operator has supplied
+// it, or has been shown it. Neither backups nor edges have this setting.
+const settingPassphrase = "backup.passphrase"
+
+// KeptPassphraseLevel is the format level from which a schedule may use that passphrase. An older node would write
+// unencrypted backups for such a schedule.
+const KeptPassphraseLevel = 24
+
+// KeptPassphrase returns the passphrase that the cluster keeps, or "".
+func KeptPassphrase(table *cluster.Table) string { return table.Setting(settingPassphrase) }
+
+// KeepPassphrase returns the command that stores the cluster's passphrase.
+func KeepPassphrase(passphrase string) cluster.PutSetting {
+	return cluster.PutSetting{Key: settingPassphrase, Value: passphrase}
+}
+
 // defaultWriters is how many nodes make backups if the schedule names no nodes. If the backups go to a local disk, each
 // of these nodes reads all data. So the number must not grow with the cluster.
 const defaultWriters = 3

@@ -3,6 +3,7 @@ package backups
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -62,9 +63,11 @@ type Source struct {
 	Meta  *cluster.Meta
 	Nodes Poller
 	Mux   *mux.Mux
-	Files *files.Cluster
+	Files files.Store
 	Wall  clock.Wall
 	Logs  LogKeeper
+
+	HasBucket bool // Files can read from buckets
 }
 
 var _ backup.Finisher = (*Source)(nil)
@@ -149,11 +152,36 @@ func (s *Source) addChanges(catalog *backup.Catalog, previous []backup.Shard) er
 
 // File implements [backup.Source]. It reports a file as absent only if all nodes are up.
 func (s *Source) File(ctx context.Context, f backup.File) (io.ReadCloser, error) {
+	if f.Bucket != "" {
+		return s.bucketFile(ctx, files.Place{App: f.App, ID: f.ID}, f.Bucket)
+	}
 	r, err := s.Files.Open(ctx, files.Place{App: f.App, ID: f.ID}, files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
 	if errors.Is(err, files.ErrAbsent) && slices.ContainsFunc(s.Nodes.Statuses(ctx), func(n adminapi.ProcessStatus) bool { return !n.Up }) {
 		return nil, errors.New("only a node that is down may have it")
 	}
 	return r, err
+}
+
+// bucketFile returns the size and then the content of a file in a bucket.
+func (s *Source) bucketFile(ctx context.Context, at files.Place, bucket string) (io.ReadCloser, error) {
+	if !s.HasBucket {
+		return nil, fmt.Errorf("%w: %s: this node has no files.s3", files.ErrBucket, bucket)
+	}
+	r, err := s.Files.Open(ctx, at, files.Content{Bucket: bucket})
+	if err != nil {
+		return nil, err
+	}
+	size, err := r.Seek(0, io.SeekEnd)
+	if err == nil && size > 0 {
+		_, err = r.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		return nil, errors.Join(err, r.Close())
+	}
+	return struct {
+		io.Reader
+		io.Closer
+	}{io.MultiReader(bytes.NewReader(binary.BigEndian.AppendUint64(nil, uint64(size))), io.LimitReader(r, size)), r}, nil
 }
 
 // snapshot is an [io.ReadCloser] that yields the catalog, and then the frames of each shard in turn.

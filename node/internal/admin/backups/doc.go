@@ -3,8 +3,8 @@
 //
 // A [Source] streams a consistent snapshot of all shards, which their leaders provide through
 // [ServeShard]. A [Scheduler] writes such snapshots to an archive at intervals. A [Restorer] writes
-// the rows of an archive back. A [Journal] lists the erasures, which schedulers copy to their archives,
-// so that a restore can repeat them.
+// the rows of an archive back. A [Journal] lists the erasures, which [Locations] copies to every archive
+// that the cluster has used, so that a restore can repeat them.
 //
 // Invariants:
 //
@@ -12,4 +12,5 @@
 //     outbox, at the target shard, or in both places.
 //   - A restore overwrites no data, and each of its steps can be repeated.
 //   - An app that is being restored into the cluster is invisible until the last step.
+//   - An app from another cluster's backup is muted until [Restorer.Confirm] makes it the successor.
 package backups

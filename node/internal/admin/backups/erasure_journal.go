@@ -25,7 +25,7 @@ const (
 )
 
 // Journal is the cluster's list of erasures. It has one [erased.Record] for each id that was ever erased, so a
-// location that is unreachable for any time, or that only gets manual backups, still learns of all of them.
+// location that is unreachable for any time still learns of all of them.
 type Journal struct {
 	Meta    *cluster.Meta
 	Objects data.Store
@@ -34,7 +34,7 @@ type Journal struct {
 
 // Add records an erasure whose rows are all gone. It does nothing below [erased.Level].
 //
-// The change of settingErasures has two effects. It tells the schedulers to copy the record, and it gives every later
+// The change of settingErasures has two effects. It tells [Locations] to copy the record, and it gives every later
 // backup a higher index than the record's, so that whoever uses the id again is not erased by a restore.
 func (j *Journal) Add(ctx context.Context, e state.Erasure) error {
 	if !cluster.Knows(j.Meta.Table(), erased.Level) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/wire"
 )
@@ -18,12 +19,19 @@ import (
 // the test's own error instead of an RPC timeout.
 const checkTimeout = 6 * time.Second
 
+// fewManual is how many manual backups in a schedule's location are never worth a warning.
+const fewManual = 7
+
 // Request is the request of the RPC that lists a node's backup jobs. The request can also make the node test a backup
 // location, or start a backup, before the node lists the jobs.
 type Request struct {
 	Check *adminapi.BackupSchedule `json:"check,omitempty"` // test this schedule's location
 	Start bool                     `json:"start,omitempty"` // begin a backup
-	// Erasures makes the node copy the erasures to its locations.
+	// Passphrase replaces the one that the cluster keeps, for Check.
+	Passphrase string `json:"passphrase,omitempty"`
+	// Probe asks whether this schedule's location exists, and changes nothing.
+	Probe *adminapi.BackupSchedule `json:"probe,omitempty"`
+	// Erasures makes the node copy the erasures to the locations.
 	Erasures bool `json:"erasures,omitempty"`
 }
 
@@ -31,6 +39,13 @@ type Request struct {
 type Response struct {
 	Jobs  []adminapi.BackupJob `json:"jobs,omitempty"`
 	Error string               `json:"error,omitempty"` // why the check, or the copying of erasures, failed
+
+	// Plain and Encrypted say that the probed location exists, and of which kind it is.
+	Plain     bool `json:"plain,omitempty"`
+	Encrypted bool `json:"encrypted,omitempty"`
+
+	Recorded []string          `json:"recorded,omitempty"` // the ids of the locations that have all erasures
+	Failures map[string]string `json:"failures,omitempty"` // why the node has not written them to the others
 }
 
 // Jobs holds a node's two possible schedulers: one for the schedule in its configuration, and one for the cluster's
@@ -41,8 +56,9 @@ type Jobs struct {
 	// Configured is the scheduler for the schedule in the node's configuration, or nil if there is no such schedule.
 	// [Jobs.Run] does not run this scheduler: the node does.
 	Configured *Scheduler
-	// New creates a scheduler without starting it.
-	New func(*adminapi.BackupSchedule) *Scheduler
+	// New creates a scheduler without starting it. A passphrase replaces the one that the cluster keeps.
+	New       func(s *adminapi.BackupSchedule, passphrase string) *Scheduler
+	Locations *Locations
 
 	clusterScheduler atomic.Pointer[Scheduler]
 }
@@ -55,7 +71,7 @@ func (j *Jobs) Run(ctx context.Context) error {
 		current, cancel := context.WithCancel(ctx)
 		var running sync.WaitGroup
 		if assigned != "" {
-			s := j.New(StoredSchedule(table))
+			s := j.New(StoredSchedule(table), "")
 			j.clusterScheduler.Store(s)
 			running.Go(func() { _ = s.Run(current) }) // the scheduler reports failures in its status
 		}
@@ -101,7 +117,17 @@ func (j *Jobs) Scheduled() bool { return len(j.schedulers()) > 0 }
 // Unencrypted returns the locations to which this node writes backups without a passphrase.
 func (j *Jobs) Unencrypted() (locations []string) {
 	for _, s := range j.schedulers() {
-		if !s.schedule.Encrypted {
+		if !s.encrypted.Load() {
+			locations = append(locations, s.schedule.Destination)
+		}
+	}
+	return locations
+}
+
+// Crowded returns the locations of this node's schedules that have more manual backups than the schedule keeps of its own.
+func (j *Jobs) Crowded() (locations []string) {
+	for _, s := range j.schedulers() {
+		if int(s.manual.Load()) > max(s.schedule.Keep, fewManual) {
 			locations = append(locations, s.schedule.Destination)
 		}
 	}
@@ -111,13 +137,13 @@ func (j *Jobs) Unencrypted() (locations []string) {
 // Serve handles a [Request] from the node that received the admin API call.
 func (j *Jobs) Serve(ctx context.Context, request Request) (response Response) {
 	if request.Erasures {
-		if err := j.recordErasures(ctx); err != nil {
-			response.Error = err.Error()
-		}
-		return response
+		return j.recordErasures(ctx)
+	}
+	if request.Probe != nil {
+		return probe(ctx, j.New(request.Probe, ""))
 	}
 	if request.Check != nil {
-		if err := j.check(ctx, j.New(request.Check)); err != nil {
+		if err := j.check(ctx, j.New(request.Check, request.Passphrase)); err != nil {
 			response.Error = err.Error()
 		}
 	}
@@ -143,5 +169,26 @@ func (j *Jobs) check(ctx context.Context, s *Scheduler) error {
 	if err != nil {
 		return err
 	}
+	if own := s.source.Catalog(); own.Copy {
+		if inventory, err := archive.Inventory(ctx); err != nil || inventory.HasOthers(&own) {
+			return err
+		}
+	}
 	return archive.CheckWritable(ctx)
+}
+
+// probe serves [Request.Probe]. The scheduler has no passphrase.
+func probe(ctx context.Context, s *Scheduler) Response {
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	switch _, err := s.schedule.Open(ctx, backup.Options{}); {
+	case err == nil:
+		return Response{Plain: true}
+	case errors.Is(err, backup.ErrEncrypted):
+		return Response{Encrypted: true}
+	case errors.Is(err, backup.ErrNone):
+		return Response{}
+	default:
+		return Response{Error: err.Error()}
+	}
 }

@@ -73,16 +73,27 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 		return adminapi.Conflict("the backup is from a newer version than one of the nodes: upgrade the cluster first")
 	case s.Do == backup.StepSettings:
 		return r.restoreSettings(ctx, s.Settings)
-	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
+	case s.Do == backup.StepProgress:
+		return nil
+	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit || s.Do == backup.StepLoaded:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		// An empty app is not marked as a copy. The mark is stored as data of the app, and a restore never overwrites
-		// an app that has data. So the mark would block a later restore from another backup.
-		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || s.Empty || isOwnBackup(table, s) {
+		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || isOwnBackup(table, s) {
 			return err
 		}
-		return r.MarkCopy(ctx, s.App.ID, s.Cluster) // the client sends no rows until this step succeeds
+		return r.beginCopy(ctx, s) // the client sends no rows until this step succeeds
 	}
+}
+
+// Result returns the response to a step that has succeeded.
+func (r *Restorer) Result(ctx context.Context, s *backup.Step) (result backup.StepResult, err error) {
+	switch s.Do {
+	case backup.StepCheck:
+		result.Erasures, err = r.erasures(ctx, s.App.ID)
+	case backup.StepProgress:
+		result.Progress, err = r.progress(ctx, s)
+	}
+	return result, err
 }
 
 // isOwnBackup reports whether the backup is known to come from this cluster. The cluster's name is not enough, because
@@ -132,6 +143,11 @@ func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.St
 	}
 	if err != nil || s.Do != backup.StepBegin {
 		return err
+	}
+	if loaded := table.Setting(settingLoaded); loaded != "" && loaded != loadedLongAgo {
+		if err := propose.Meta(ctx, r.meta, cluster.PutSetting{Key: settingLoaded, Value: loadedLongAgo}); err != nil {
+			return err
+		}
 	}
 	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: cluster.RestoreSetting(s.App.ID), Value: s.Name})
 }
@@ -197,6 +213,7 @@ func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (
 		}
 	}
 	s.App.Settings = r.AdaptSettings(s.App.Settings, backup.TimeOf(strings.TrimPrefix(s.Name, "backup ")))
+	s.App.Settings = withMute(r.meta.Table(), s)
 	if cluster.KnowsOperations(r.meta.Table()) {
 		err = propose.Meta(ctx, r.meta, cluster.RestoreApp{App: s.App})
 	} else {

@@ -32,8 +32,8 @@ func checkErasures(s *backup.Step, open bool) error {
 	return nil
 }
 
-// Erasures returns the cluster's records of the erasures in an app.
-func (r *Restorer) Erasures(ctx context.Context, app wire.AppID) ([]erased.Record, error) {
+// erasures returns the cluster's records of the erasures in an app, even if the app has been deleted.
+func (r *Restorer) erasures(ctx context.Context, app wire.AppID) ([]erased.Record, error) {
 	if r.Journal.Version() == "" {
 		return nil, nil
 	}

@@ -2,12 +2,12 @@ package backups
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
 	"math/rand/v2"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,6 +15,9 @@ import (
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
+
+// confirmationPoll is how often a paused scheduler checks whether its cluster has been confirmed as the successor.
+const confirmationPoll = 5 * time.Second
 
 // Schedule says where and how often backups are made.
 type Schedule struct {
@@ -25,10 +28,12 @@ type Schedule struct {
 	Interval    time.Duration
 	// Keep is the number of backups that pruning leaves.
 	Keep int
-	// Encrypted says whether Open uses a passphrase.
+	// Encrypted says whether a new archive would be encrypted.
 	Encrypted bool
-	// Erasures are copied to the archive as they happen.
-	Erasures Erasures
+	// Remember tells the cluster of the location, so that erasures are copied to it.
+	Remember func(context.Context, backup.Location) error
+	// IsEmpty reports whether no app has data.
+	IsEmpty func(context.Context) (bool, error)
 }
 
 // Cluster is the cluster that a scheduler backs up.
@@ -56,14 +61,17 @@ type Scheduler struct {
 	running   atomic.Bool
 	requested chan struct{} // signals a request for an immediate backup
 
-	recording    chan struct{} // holds a token while erasures are being copied; guards recorded
-	recorded     string        // the version of the erasures that the archive has
-	erasureError atomic.Pointer[string]
+	encrypted  atomic.Bool
+	remembered atomic.Bool  // the cluster knows the location
+	paused     atomic.Bool  // see [Scheduler.mustWait]
+	manual     atomic.Int64 // the cluster's backups in the archive that pruning leaves alone
 }
 
 // NewScheduler returns a scheduler that backs up source.
 func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logger *slog.Logger) *Scheduler {
-	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1), recording: make(chan struct{}, 1)}
+	s := &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
+	s.encrypted.Store(schedule.Encrypted)
+	return s
 }
 
 // wall returns the cluster's time, even while that time is in doubt, for example after the clocks have jumped. Backups
@@ -73,22 +81,12 @@ func (s *Scheduler) wall() time.Time {
 	return now
 }
 
-// Status returns the outcome of the last attempt, or nil before the first. Erasures that could not be copied count
-// as a failure.
-func (s *Scheduler) Status() *adminapi.BackupStatus {
-	status := s.status.Load()
-	if failure := s.erasureError.Load(); failure != nil && status != nil && status.Error == "" {
-		return &adminapi.BackupStatus{Last: status.Last, Error: *failure}
-	}
-	return status
-}
+// Status returns the outcome of the last attempt, or nil before the first.
+func (s *Scheduler) Status() *adminapi.BackupStatus { return s.status.Load() }
 
 // Run makes backups until ctx is done. It retries a failed backup after about a minute, or after the schedule's
 // interval if the interval is shorter than a minute.
 func (s *Scheduler) Run(ctx context.Context) error {
-	var watching sync.WaitGroup
-	defer watching.Wait()
-	watching.Go(func() { s.watchErasures(ctx) })
 	interval := s.schedule.Interval
 	retry := min(interval, time.Minute)
 	var status adminapi.BackupStatus
@@ -108,6 +106,19 @@ func (s *Scheduler) Run(ctx context.Context) error {
 		}
 		s.status.Store(new(status))
 		wait = max(retry, min(interval, status.Last.Add(interval).Sub(s.wall())))
+		if s.paused.Load() && s.source.Catalog().Copy {
+			s.awaitConfirmation(ctx)
+			wait = 0
+		}
+	}
+}
+
+// awaitConfirmation returns when the cluster is no longer a copy, or ctx is done. It reads only this node's memory.
+func (s *Scheduler) awaitConfirmation(ctx context.Context) {
+	for s.source.Catalog().Copy {
+		if clock.Sleep(ctx, confirmationPoll) != nil {
+			return
+		}
 	}
 }
 
@@ -118,14 +129,20 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	if err != nil {
 		return err
 	}
+	s.encrypted.Store(archive.Encrypted())
 	defer s.list(ctx, archive)
 	inventory, err := archive.Inventory(ctx)
 	if err != nil {
 		return err
 	}
 	status.Last = s.lastBackup(inventory)
+	paused, err := s.mustWait(ctx, inventory)
+	if s.paused.Store(paused); paused || err != nil {
+		return err
+	}
+	forgotten := s.remember(ctx, archive) // no reason to go without a backup
 	if s.wall().Sub(status.Last).Abs() < minAge || archive.Writes(ctx) {
-		return nil
+		return forgotten
 	}
 	s.running.Store(true)
 	defer s.running.Store(false)
@@ -135,7 +152,54 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	}
 	status.Last = backup.TimeOf(m.ID)
 	s.logger.Info("backup created", "id", m.ID, "bytes", m.Bytes, "added", m.Added)
-	return s.prune(ctx, archive, m.ID)
+	return errors.Join(s.prune(ctx, archive, m.ID), m.CheckFiles(), forgotten)
+}
+
+// mustWait reports whether the location may belong to the original of this cluster. That is so if it has another
+// cluster's backups, and this cluster is an unconfirmed copy, or is still empty and may be about to become one.
+func (s *Scheduler) mustWait(ctx context.Context, inventory *backup.Inventory) (bool, error) {
+	own := s.source.Catalog()
+	switch {
+	case !inventory.HasOthers(&own):
+		return false, nil
+	case own.Copy:
+		return true, nil
+	case len(inventory.Of(&own).Backups) > 0:
+		return false, nil
+	}
+	return s.schedule.IsEmpty(ctx)
+}
+
+func (s *Scheduler) remember(ctx context.Context, archive *backup.Archive) error {
+	l, err := archive.Identify(ctx, s.schedule.Destination, true)
+	if err == nil {
+		err = s.schedule.Remember(ctx, l)
+	}
+	if err != nil {
+		return fmt.Errorf("remember the location for erasures: %w", err)
+	}
+	s.remembered.Store(true)
+	return nil
+}
+
+// rememberOnce covers an erasure that comes before the scheduler has first reached its location.
+func (s *Scheduler) rememberOnce(ctx context.Context) error {
+	own := s.source.Catalog()
+	if s.remembered.Load() || own.Copy {
+		return nil
+	}
+	opts := s.options()
+	opts.Make = false // a race with the first backup could give the archive two keys
+	archive, err := s.schedule.Open(ctx, opts)
+	if errors.Is(err, backup.ErrNone) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if inventory, err := archive.Inventory(ctx); err != nil || len(inventory.Of(&own).Backups) == 0 {
+		return err
+	}
+	return s.remember(ctx, archive)
 }
 
 // lastBackup returns the time of the cluster's last backup that is not dated in the future, or zero.
@@ -176,8 +240,15 @@ func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
 		return // keep the previous list
 	}
 	var all, suspect []adminapi.BackupInfo
+	manual := int64(0)
 	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
-		info := adminapi.BackupInfo{ID: m.ID, Time: backup.TimeOf(m.ID), Bytes: m.Bytes, Added: m.Added}
+		info := adminapi.BackupInfo{ID: m.ID, Time: backup.TimeOf(m.ID), Bytes: m.Bytes, Added: m.Added, Manual: !m.Scheduled()}
+		if info.Manual {
+			manual++
+		}
+		if m.BucketError != "" {
+			info.Error = "it lacks files in a bucket"
+		}
 		if len(m.Missing) > 0 {
 			info.Error = fmt.Sprint("it lacks shards ", m.MissingIDs())
 		}
@@ -192,11 +263,13 @@ func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
 		suspect = append(suspect, adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id), Error: inventory.Unreadable[id].Error()})
 	}
 	all = append(all, suspect...)
+	s.manual.Store(manual)
 	s.listed.Store(new(all[:min(len(all), maxListed)]))
 }
 
 func (s *Scheduler) describe() adminapi.BackupJob {
-	job := adminapi.BackupJob{To: s.schedule.Destination, EverySeconds: int64(s.schedule.Interval.Seconds()), Keep: s.schedule.Keep, Running: s.running.Load(), Encrypted: new(s.schedule.Encrypted)}
+	job := adminapi.BackupJob{To: s.schedule.Destination, EverySeconds: int64(s.schedule.Interval.Seconds()), Keep: s.schedule.Keep, Running: s.running.Load(), Encrypted: new(s.encrypted.Load())}
+	job.Paused = s.paused.Load()
 	if status := s.Status(); status != nil {
 		job.Error = status.Error
 	}

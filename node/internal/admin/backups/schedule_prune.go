@@ -13,11 +13,8 @@ import (
 // Both delays are measured on the monotonic clock, and restart when the scheduler restarts.
 const (
 	// shortenDelay is a grace period after a scheduler starts. It leaves time to correct a mistyped interval or count
-	// in the schedule. During the grace period, the scheduler does not prune:
-	//
-	//   - backups whose original schedule would have kept them longer than the current schedule does;
-	//   - manual backups;
-	//   - backups from releases that did not record the schedule.
+	// in the schedule. During the grace period, the scheduler does not prune backups whose original schedule would
+	// have kept them longer than the current schedule does.
 	shortenDelay = 24 * time.Hour
 	// orphanDelay is how long an orphan is kept. An orphan is a chunk of data that no backup's manifest lists. It may
 	// belong to a backup that is still being copied.
@@ -33,7 +30,8 @@ func (s Schedule) span() time.Duration {
 	return s.Interval * min(time.Duration(s.Keep), math.MaxInt64/s.Interval)
 }
 
-// prune deletes this cluster's old backups. id is the backup that was just created.
+// prune deletes this cluster's old scheduled backups. id is the backup that was just created. A backup without the mark of
+// a schedule may be a manual one, so it stays.
 func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id string) error {
 	now, ok := s.clock()
 	if !ok && !mutant.On(mutant.PruneByDoubtfulClock) {
@@ -48,7 +46,7 @@ func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id strin
 	if len(own.Backups) == 0 {
 		return errors.Join(errors.New("the location does not return the backup that was just written"), inventory.Unreadable[id])
 	}
-	_, err = archive.PruneCluster(ctx, backup.Retention{Cluster: own.Name, Keep: max(s.schedule.Keep, 1), Now: now, Spare: s.isProtected, Orphans: s.oldOrphans})
+	_, err = archive.PruneCluster(ctx, backup.Retention{Cluster: own.Name, Keep: max(s.schedule.Keep, 1), Now: now, OnlyScheduled: true, Spare: s.isProtected, Orphans: s.oldOrphans})
 	if errors.Is(err, backup.ErrBusy) {
 		return nil
 	}
@@ -57,7 +55,7 @@ func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id strin
 
 // isProtected reports whether [shortenDelay] keeps a backup from being pruned.
 func (s *Scheduler) isProtected(m *backup.Manifest) bool {
-	shortened := (m.KeepFor == 0 || m.KeepFor > s.schedule.span()) && time.Since(s.started) < shortenDelay
+	shortened := m.KeepFor > s.schedule.span() && time.Since(s.started) < shortenDelay
 	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minProtectedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 

@@ -20,10 +20,13 @@ import (
 // namedCluster has no shards.
 type namedCluster struct {
 	backup.Source
-	name string
+	name   string
+	isCopy bool
 }
 
-func (c namedCluster) Catalog() backup.Catalog { return backup.Catalog{Cluster: c.name} }
+func (c namedCluster) Catalog() backup.Catalog {
+	return backup.Catalog{Cluster: c.name, Copy: c.isCopy}
+}
 
 func (c namedCluster) Copy(context.Context, []backup.Shard) (io.ReadCloser, error) {
 	var out bytes.Buffer
@@ -47,13 +50,21 @@ func withHourly(t *testing.T, test func(*testing.T, *hourly)) {
 	})
 }
 
+func (h *hourly) scheduler(keep int, source namedCluster, empty bool) *Scheduler {
+	return NewScheduler(Schedule{
+		Open: func(ctx context.Context, o backup.Options) (*backup.Archive, error) {
+			return backup.Open(ctx, h.place, o)
+		},
+		Remember: func(context.Context, backup.Location) error { return nil },
+		IsEmpty:  func(context.Context) (bool, error) { return empty, nil },
+		Interval: time.Hour, Keep: keep,
+	}, source, h.clock, slog.New(slog.DiscardHandler))
+}
+
 // run starts a scheduler, lets it make some backups, and expects a total in the location. It returns when the next is due.
 func (h *hourly) run(keep, backups, want int) *Scheduler {
 	h.t.Helper()
-	open := func(ctx context.Context, o backup.Options) (*backup.Archive, error) {
-		return backup.Open(ctx, h.place, o)
-	}
-	s := NewScheduler(Schedule{Open: open, Interval: time.Hour, Keep: keep, Erasures: new(erasureList)}, namedCluster{name: h.cluster}, h.clock, slog.New(slog.DiscardHandler))
+	s := h.scheduler(keep, namedCluster{name: h.cluster}, false)
 	ctx, cancel := context.WithTimeout(h.t.Context(), time.Duration(backups)*time.Hour-time.Hour/2)
 	defer cancel()
 	_ = s.Run(ctx)
@@ -111,7 +122,7 @@ func TestScheduleSparesACopyInProgress(t *testing.T) {
 	})
 }
 
-func TestScheduleSparesAManualBackupForADay(t *testing.T) {
+func TestScheduleNeverPrunesAManualBackup(t *testing.T) {
 	withHourly(t, func(t *testing.T, h *hourly) {
 		archive, err := backup.Open(t.Context(), h.place, backup.Options{Wall: time.Now, Make: true, Say: t.Logf})
 		if err == nil {
@@ -121,7 +132,25 @@ func TestScheduleSparesAManualBackupForADay(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(2 * time.Hour)
-		h.run(1, 23, 2)
-		h.run(1, 26, 1)
+		h.run(2, 23, 3)
+		if listed := h.run(2, 50, 3).describe().Backups; listed[0].Manual || !listed[2].Manual {
+			t.Errorf("it lists %+v", listed)
+		}
+	})
+}
+
+func TestCopyLeavesTheOriginalsLocationAlone(t *testing.T) {
+	withHourly(t, func(t *testing.T, h *hourly) {
+		h.run(2, 2, 2)
+		before, _ := h.place.List(t.Context(), ".")
+		for _, empty := range []bool{true, false} {
+			s := h.scheduler(1, namedCluster{name: "rehearsal", isCopy: !empty}, empty)
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Hour)
+			_ = s.Run(ctx)
+			cancel()
+			if after, _ := h.place.List(t.Context(), "."); len(after) != len(before) || !s.describe().Paused || s.Status().Error != "" {
+				t.Errorf("the location had %v, and has %v: %+v", before, after, s.describe())
+			}
+		}
 	})
 }

@@ -60,6 +60,7 @@ func (e *examination) run() (all []adminapi.Finding) {
 	e.checkUpgradeHold()
 	e.checkBackups()
 	e.checkBackupEncryption()
+	e.checkManualBackups()
 	for _, check := range []string{"nodes", "shards", "versions", "certificates", "clocks", "disks", "memory", "udp", "files", "directories", "backups", "keys", "logins", "apps"} {
 		found := slices.DeleteFunc(slices.Clone(e.found), func(f adminapi.Finding) bool { return f.Check != check })
 		if len(found) == 0 {

@@ -49,6 +49,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall()}
 	e.checkRetention(d.table().Apps())
+	e.checkCopies(d.table())
 	e.checkEdges(d.table())
 	e.checkCARotation(d.table())
 	e.checkACME(acme.Status(d.table()).Domains)

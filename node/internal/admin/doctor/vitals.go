@@ -37,7 +37,9 @@ type Vitals struct {
 	Backup       *adminapi.BackupStatus `json:"backup,omitempty"`
 	Scheduled    bool                   `json:"scheduled,omitempty"`     // it has a backup schedule, even if that has not run yet
 	PlainBackups []string               `json:"plain_backups,omitempty"` // the locations to which it writes unencrypted backups
-	Fixed        []string               `json:"fixed,omitempty"`         // the repairs that it has just made
+	// CrowdedBackups are the locations of its schedules in which manual backups pile up.
+	CrowdedBackups []string `json:"crowded_backups,omitempty"`
+	Fixed          []string `json:"fixed,omitempty"` // the repairs that it has just made
 
 	Clock clustertime.Reading `json:"clock,omitzero"`
 
@@ -67,8 +69,8 @@ type Probe struct {
 	// Backup is nil unless the node has attempted a scheduled backup.
 	Backup    *adminapi.BackupStatus
 	Scheduled bool
-	// PlainBackups is reported as [Vitals.PlainBackups].
-	PlainBackups []string
+	// PlainBackups and CrowdedBackups are reported in the [Vitals].
+	PlainBackups, CrowdedBackups []string
 	// UDP is the socket for QUIC. It is nil in a simulation, which has no machine to check.
 	UDP net.PacketConn
 	// ShardsAhead is reported as [Vitals.ShardsAhead].
@@ -88,7 +90,7 @@ type Probe struct {
 
 // Measure returns the vitals. If fix is true, it also removes other users' access to the data directory.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
-	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, PlainBackups: p.PlainBackups, ClosesImported: true}
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, PlainBackups: p.PlainBackups, CrowdedBackups: p.CrowdedBackups, ClosesImported: true}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
 	}

@@ -35,11 +35,21 @@ const (
 	uploadGracePeriod = 15 * time.Second
 )
 
-// withoutRemoval is a store that deletes nothing. Content on the nodes' disks is still purged, through its tombstone.
-type withoutRemoval struct{ files.Store }
+// FileStore is the store of uploaded files.
+type FileStore interface {
+	files.Store
+	// RemoveRestored is Remove for an app that is being restored. It leaves the files of another cluster alone, and does
+	// not fail because of them.
+	RemoveRestored(ctx context.Context, at files.Place, c files.Content) error
+}
+
+// restoredFiles is the store for an erasure that a restore repeats.
+type restoredFiles struct{ FileStore }
 
 // Remove implements [files.Store].
-func (withoutRemoval) Remove(context.Context, files.Place, files.Content) error { return nil }
+func (s restoredFiles) Remove(ctx context.Context, at files.Place, c files.Content) error {
+	return s.RemoveRestored(ctx, at, c)
+}
 
 func tombstone(app wire.AppID, sum string) data.Place {
 	return data.Place{App: app, Class: tombstoneClass, ID: sum}

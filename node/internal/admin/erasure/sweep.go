@@ -9,7 +9,6 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/delivery"
 	"github.com/quorate/quorate/node/internal/requests/attachments"
 	"github.com/quorate/quorate/node/internal/router/propose"
@@ -58,18 +57,18 @@ type Sweeper struct {
 	replicas *replicas.Set
 	router   *route.Router
 	objects  data.Store
-	files    files.Store
+	files    FileStore
 }
 
 // NewSweeper returns a sweeper of the replicas in set.
-func NewSweeper(set *replicas.Set, router *route.Router, objects data.Store, store files.Store) *Sweeper {
+func NewSweeper(set *replicas.Set, router *route.Router, objects data.Store, store FileStore) *Sweeper {
 	return &Sweeper{replicas: set, router: router, objects: objects, files: store}
 }
 
 // Sweep erases the matching rows of a shard that this node leads.
 func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if s.Repeated {
-		w = NewSweeper(w.replicas, w.router, w.objects, withoutRemoval{w.files})
+		w = NewSweeper(w.replicas, w.router, w.objects, restoredFiles{w.files})
 	}
 	r := w.replicas.Get(s.Shard)
 	if r == nil || r.Life != s.Life {

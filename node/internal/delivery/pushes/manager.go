@@ -139,6 +139,9 @@ func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.Push
 	if app == nil && len(kinds) == 0 && offlineHook == nil {
 		return nil
 	}
+	if appsettings.Muted(raw) { // unlike an event, a notification is not worth sending later
+		return nil
+	}
 	if app == nil {
 		app = push.NewApp(id, m.host, m.services(), m.logger)
 		m.apps[id] = app

@@ -31,7 +31,7 @@ func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
 // hooks.
 func (r *Registry) newClassHooks(app cluster.App, s *appsettings.Settings) *hooks.Classes {
 	lists := hookListStore{r.opts.Host.Objects, data.Place{App: app.ID, Class: hookListClass, ID: "engine"}, s.REST.Upstream}
-	return hooks.NewClasses(app, *s, hooks.ClassOptions{Host: r.opts.Host, Lists: lists, Dialer: r.opts.Dialer, Logger: r.opts.Logger})
+	return hooks.NewClasses(app, *s, hooks.ClassOptions{Host: r.opts.Host, Lists: lists, Dialer: r.dialer(&app), Logger: r.opts.Logger})
 }
 
 // hookListClass is an internal class with one object per app. The object holds the last known list of the hooks that

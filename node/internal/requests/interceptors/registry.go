@@ -119,16 +119,27 @@ func (r *Registry) rebuild(table *cluster.Table) *snapshot {
 // build creates an app's interceptors. The parameter `previous` is the chain that the new one replaces, or nil.
 func (r *Registry) build(source cluster.App, previous *gate.Line) App {
 	s := appsettings.Parse(source.Settings)
+	if appsettings.Muted(source.Settings) { // no hook can be called, so none has allowed anything
+		s.Events.Before.Down, s.Hooks.Down = appsettings.HookDownRefuse, appsettings.HookDownRefuse
+	}
 	app := App{
 		source:     source,
 		Filter:     r.filters.update(source.ID, s.Words),
-		Engine:     hooks.NewEngine(r.opts.Host, source, s, r.opts.Dialer, r.opts.Logger),
+		Engine:     hooks.NewEngine(r.opts.Host, source, s, r.dialer(&source), r.opts.Logger),
 		ClassHooks: r.newClassHooks(source, &s),
 	}
 	app.Chain = gate.New(r.opts.Host.Go, r.inOrder(&app, &s)...)
 	app.Chain.LogTo(r.opts.Logger)
 	app.Chain.Follow(previous)
 	return app
+}
+
+// dialer returns the dialer for an app's hooks.
+func (r *Registry) dialer(app *cluster.App) *outbound.Dialer {
+	if appsettings.Muted(app.Settings) {
+		return outbound.Refusing(appsettings.ErrMuted)
+	}
+	return r.opts.Dialer
 }
 
 // inOrder returns an app's interceptors in the order in which they run.
@@ -144,7 +155,7 @@ func (r *Registry) inOrder(app *App, s *appsettings.Settings) []gate.Gate {
 		all = append(all, app.Engine)
 	}
 	if s.Events.Before.URL != "" {
-		all = append(all, webhook.NewBefore(s.Events, r.opts.Dialer, r.opts.Wall, r.opts.Logger))
+		all = append(all, webhook.NewBefore(s.Events, r.dialer(&app.source), r.opts.Wall, r.opts.Logger))
 	}
 	return all
 }

@@ -2,10 +2,13 @@ package filestore
 
 import (
 	"context"
+	"errors"
+	"io"
 	"log/slog"
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/wire"
@@ -16,7 +19,7 @@ const disclaimTimeout = 5 * time.Second
 
 // Stores are the file stores of a node. The caller runs their background jobs.
 type Stores struct {
-	// Store receives new files. It is Bucket if one is configured, and otherwise Disks.
+	// Store is Bucket if one is configured, and otherwise Disks.
 	files.Store
 
 	// Disks stores files on the nodes' own disks.
@@ -64,6 +67,62 @@ func New(opts Options) (Stores, error) {
 	return s, nil
 }
 
+// receiver returns the store for an app's new files. A muted app leaves the bucket to its original.
+func (s Stores) receiver(id wire.AppID) files.Store {
+	if s.Bucket != nil {
+		if app, ok := s.copies.Table().App(id); ok && appsettings.Muted(app.Settings) {
+			return s.Disks
+		}
+	}
+	return s.Store
+}
+
+// Put implements [files.Store].
+func (s Stores) Put(ctx context.Context, at files.Place, r io.Reader) (files.Content, error) {
+	return s.receiver(at.App).Put(ctx, at, r)
+}
+
+// Begin implements [files.Store].
+func (s Stores) Begin(ctx context.Context, at files.Place, life time.Duration) (string, files.Content, error) {
+	return s.receiver(at.App).Begin(ctx, at, life)
+}
+
+// PlanRestore says whether a bucket still has a file. If not, into is the bucket for it, or "" for the nodes' disks.
+func (s Stores) PlanRestore(ctx context.Context, at files.Place, bucket string) (present bool, into string, _ error) {
+	if s.Bucket == nil {
+		return false, "", nil
+	}
+	switch r, err := s.Bucket.Open(ctx, at, files.Content{Bucket: bucket}); {
+	case err == nil:
+		return true, "", r.Close()
+	case errors.Is(err, files.ErrSilent):
+		return false, "", err
+	}
+	into, err := s.Bucket.RestoreBucket(ctx, at.App)
+	return false, into, err
+}
+
+// PutRestored stores a file where [Stores.PlanRestore] has said.
+func (s Stores) PutRestored(ctx context.Context, at files.Place, bucket string, r io.Reader) error {
+	if bucket == "" {
+		_, err := s.Disks.Put(ctx, at, r)
+		return err
+	}
+	content, err := s.Store.Put(ctx, at, r)
+	if err == nil && content.Bucket != bucket {
+		return adminapi.Conflict("this node does not store the app's files in bucket %s: give all nodes the same files.bucket", bucket)
+	}
+	return err
+}
+
+// RemoveRestored wraps [files.S3.RemoveRestored].
+func (s Stores) RemoveRestored(ctx context.Context, at files.Place, c files.Content) error {
+	if s.Bucket == nil {
+		return nil
+	}
+	return s.Bucket.RemoveRestored(ctx, at, c)
+}
+
 // MarkCopy records that an app is restored from a backup of another cluster. original is that cluster's name. MarkCopy
 // makes the record even if this cluster has no bucket, because a bucket might be configured later.
 func (s Stores) MarkCopy(ctx context.Context, app wire.AppID, original string) error {
@@ -79,8 +138,11 @@ func (s Stores) MarkCopy(ctx context.Context, app wire.AppID, original string) e
 }
 
 // TakeOver makes this cluster the owner of an app's files in a bucket. It wraps [files.S3.TakeOver] with errors for the
-// admin API.
+// admin API. Without any bucket, there is nothing to take over.
 func (s Stores) TakeOver(ctx context.Context, app wire.AppID, bucket string) error {
+	if s.Bucket == nil && bucket == "" {
+		return nil
+	}
 	if s.Bucket == nil {
 		return adminapi.Conflict("this node has no bucket for files: set files.s3 in its configuration first")
 	}

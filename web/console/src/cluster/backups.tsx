@@ -11,6 +11,7 @@ interface Schedule {
   every: string;
   keep: number;
   passphrase_file?: string;
+  kept_passphrase?: boolean;
   nodes?: string[];
 }
 interface Backup {
@@ -28,11 +29,15 @@ interface Job {
   keep: number;
   encrypted?: boolean;
   running?: boolean;
+  paused?: boolean;
   error?: string;
   backups?: Backup[];
 }
 
 const schedulePath = "/v1/cluster/backups/schedule";
+
+const isEncrypted = (schedule: Schedule) =>
+  Boolean(schedule.passphrase_file ?? schedule.kept_passphrase);
 
 /** The backup schedule, the nodes that follow it, and their backups. */
 export function Backups() {
@@ -72,7 +77,7 @@ export function Backups() {
                   Location: schedule.to,
                   Every: schedule.every,
                   "Backups kept": schedule.keep,
-                  Encrypted: schedule.passphrase_file ? (
+                  Encrypted: isEncrypted(schedule) ? (
                     "Yes"
                   ) : (
                     <Badge tone="warn">No</Badge>
@@ -117,6 +122,11 @@ export function Backups() {
                     <>
                       <Badge tone="bad">failed</Badge>
                       <small>{j.error}</small>
+                    </>
+                  ) : j.paused ? (
+                    <>
+                      <Badge tone="warn">paused</Badge>
+                      <small>The location belongs to another cluster.</small>
                     </>
                   ) : j.backups ? (
                     <Badge tone="good">ok</Badge>
@@ -192,7 +202,9 @@ function EditSchedule({ schedule }: { schedule?: Schedule }) {
           keep: Number(values("keep")),
           ...(values("unencrypted")
             ? { unencrypted: true }
-            : { passphrase_file: values("passphrase").trim() }),
+            : values("secret")
+              ? { passphrase: values("secret") }
+              : { passphrase_file: values("passphrase").trim() }),
           nodes: values("nodes")
             .split(/[\s,]+/)
             .filter(Boolean),
@@ -220,17 +232,23 @@ function EditSchedule({ schedule }: { schedule?: Schedule }) {
         min={1}
         required
         defaultValue={schedule?.keep ?? 7}
-        help="Older backups in the location are deleted."
+        help="The schedule deletes its older backups, and no manual one."
+      />
+      <Field
+        label="New passphrase"
+        name="secret"
+        minLength={16}
+        autoComplete="off"
+        help="The cluster keeps it, and encrypts a new location with it. Store a copy away from the servers: a restore needs it."
       />
       <Field
         label="Passphrase file"
         name="passphrase"
         defaultValue={schedule?.passphrase_file}
-        help="A file on the nodes. If this is empty, the last schedule's file is used. Without any, backups are not encrypted."
+        help="A file on the nodes, instead. If both are empty, the last passphrase is used."
       />
       <label>
-        <input type="checkbox" name="unencrypted" /> Do not encrypt, even if the
-        last schedule did
+        <input type="checkbox" name="unencrypted" /> Do not encrypt
       </label>
       <Field
         label="Nodes"
