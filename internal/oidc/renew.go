@@ -71,7 +71,7 @@ func (p *RelyingParty) Renew(ctx context.Context, g *Grant, needed string, now f
 	}
 	if claims.Find(needed) == nil && slices.Contains(g.Proven, needed) && now().Before(g.ProvenUntil) {
 		g.expireBy(g.ProvenUntil)
-		return nil, nil //nolint:nilnil // see above
+		return nil, nil
 	}
 	return claims, nil
 }

@@ -17,7 +17,7 @@ const grantVersion = 1
 // Seal encrypts a grant with the secret of its session. The cluster stores only the secret's hash, so nobody can read
 // the provider's tokens from a disk. Each call gives another text.
 func Seal(g oidc.Grant, secret string) string {
-	plain, _ := json.Marshal(g) //nolint:gosec // it is encrypted below, and strings and times of this era always encode
+	plain, _ := json.Marshal(g) // strings and times of this era always encode
 	return base64.RawURLEncoding.EncodeToString(grantCipher(secret).Seal([]byte{grantVersion}, nil, plain, nil))
 }
 
