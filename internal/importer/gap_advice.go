@@ -39,7 +39,7 @@ var gapAdvice = map[string]Gap{ //nolint:gochecknoglobals // a table
 		Remedy: "Add the schema export, or close this and then grant what your clients need.",
 	},
 	gapACLs: {
-		Effect: "Anybody with the app key can %s, unless the class's permissions forbid it.",
+		Effect: "Every client that the class's permissions admit can %s.",
 		Remedy: "Add the data export, or close this until your back end has set the ACLs.",
 	},
 	gapRoleMembers: {
