@@ -25,7 +25,7 @@ func TestImportIsKilled(t *testing.T) {
 	dir := t.TempDir()
 	source := writeApp(t, filepath.Join(dir, "old"), oldConversations, oldMessages)
 	for i := range 6 {
-		cmd := c.Command(t.Context(), nil, "app", "import", source)
+		cmd := c.Command(t.Context(), nil, "app", "import", "--app", c.App.ID, source)
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
@@ -37,8 +37,8 @@ func TestImportIsKilled(t *testing.T) {
 			c.Restart(i / 2)
 		}
 	}
-	c.Run(nil, "app", "import", source)
-	if out := c.Run(nil, "app", "import", source, "--verify"); !strings.Contains(out, fmt.Sprint(oldMessages)) {
+	c.Run(nil, "app", "import", "--app", c.App.ID, source)
+	if out := c.Run(nil, "app", "import", "--app", c.App.ID, source, "--verify"); !strings.Contains(out, fmt.Sprint(oldMessages)) {
 		t.Errorf("compared:\n%s", out)
 	}
 	t.Setenv("LEANCLOUD_APP_MASTER_KEY", c.App.MasterKey)
@@ -104,7 +104,7 @@ func TestPeopleAreBroughtIn(t *testing.T) {
 	c := Start(t, "--app-setting", "files.domains=files.example.com")
 	dir := t.TempDir()
 	fetched, exported, people := writeObjects(t, dir)
-	cmd := c.Command(t.Context(), nil, "app", "import", fetched, exported, "--patience", "1m")
+	cmd := c.Command(t.Context(), nil, "app", "import", "--app", c.App.ID, fetched, exported, "--patience", "1m")
 	var out strings.Builder
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Start(); err != nil {
@@ -121,7 +121,7 @@ func TestPeopleAreBroughtIn(t *testing.T) {
 		t.Fatalf("%v:\n%s", err, &out)
 	}
 	c.awaitServing()
-	c.Run(nil, "app", "import", fetched, exported, "--verify", "--patience", "1m")
+	c.Run(nil, "app", "import", "--app", c.App.ID, fetched, exported, "--verify", "--patience", "1m")
 	t.Setenv("LEANCLOUD_APP_MASTER_KEY", c.App.MasterKey)
 	back := filepath.Join(dir, "back")
 	c.Run(nil, "leancloud", "fetch", "--server", c.HTTP(0), "--app", c.App.ID, "--skip", "files", "--patience", "1m", back)
@@ -221,8 +221,8 @@ func TestSourcesCompleteEachOther(t *testing.T) {
 		})
 		writeOpenPermissions(t, filepath.Join(dir, "exported"), "Diary", "_User", "_File")
 		paths := []string{filepath.Join(dir, order[0]), filepath.Join(dir, order[1])}
-		c.Run(nil, "app", "import", paths[0], paths[1])
-		if out, err := c.Try(nil, "app", "import", paths[0], paths[1], "--verify"); err != nil {
+		c.Run(nil, "app", "import", "--app", c.App.ID, paths[0], paths[1])
+		if out, err := c.Try(nil, "app", "import", "--app", c.App.ID, paths[0], paths[1], "--verify"); err != nil {
 			t.Fatalf("%v: %v\n%s", order, err, out)
 		}
 		friends := "users?count=1&where=" + url.QueryEscape(own(`{"$relatedTo":{"object":{"__type":"Pointer","className":"_User","objectId":"ann#N"},"key":"friends"}}`))

@@ -65,7 +65,7 @@ func TestFetchFromAClusterWidensNothing(t *testing.T) {
 	c := Start(t)
 	from, to := newCutover(t, c), newCutover(t, c)
 	from.to, to.to = c.HTTP(0), c.HTTP(0) // other nodes learn of a new setting a moment later
-	from.expect(true, "", "app", "harden")
+	from.expect(true, "", "app", "set", "conversation.join=invited", "leanmessage.private-queries=on")
 	chat := fillWithNativeRules(from)
 	fetch := []string{"leancloud", "fetch", "--server", c.HTTP(0), from.dir}
 	from.expect(true, "1 in messages: targeted messages", fetch...)

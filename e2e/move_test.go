@@ -66,7 +66,7 @@ func TestOutOfACluster(t *testing.T) {
 	from.Stop()
 
 	to := Start(t)
-	to.Run(nil, "app", "import", dir, "--patience", "1m")
+	to.Run(nil, "app", "import", "--app", to.App.ID, dir, "--patience", "1m")
 	if text := to.as(ann.Token, http.MethodGet, "/1.1/users/me", ""); !strings.Contains(text, `"ann"`) {
 		t.Errorf("her session: %s", text)
 	}
