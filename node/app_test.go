@@ -34,8 +34,8 @@ func TestAppSettings(t *testing.T) {
 			code int
 			want map[string]string
 		}{
-			{`{"settings":{"leanmessage.edit":"on","leanmessage.limit.online":"7"}}`, 200, map[string]string{"leanmessage.enabled": "on", "leanmessage.edit": "on", "leanmessage.limit.online": "7"}},
-			{`{"settings":{"leanmessage.edit":"","leanmessage.recall":"on"}}`, 200, map[string]string{"leanmessage.enabled": "on", "leanmessage.limit.online": "7", "leanmessage.recall": "on"}},
+			{`{"settings":{"leanmessage.edit":"on","leanmessage.limit.online":"7"}}`, 200, map[string]string{"leanmessage.edit": "on", "leanmessage.limit.online": "7"}},
+			{`{"settings":{"leanmessage.edit":"","leanmessage.recall":"on"}}`, 200, map[string]string{"leanmessage.limit.online": "7", "leanmessage.recall": "on"}},
 			{`{"settings":{"leanmessage.edit":"perhaps"}}`, 400, nil},
 			{`{"settings":{"edit":"on"}}`, 400, nil},
 			{`{"settings":`, 400, nil},
@@ -45,12 +45,13 @@ func TestAppSettings(t *testing.T) {
 			if err := json.Unmarshal(rw.Body.Bytes(), &info); err != nil {
 				t.Fatal(err)
 			}
+			maps.DeleteFunc(info.Settings, func(name, value string) bool { return testSettings()[name] == value })
 			if rw.Code != step.code || step.code == 200 && !maps.Equal(info.Settings, step.want) {
 				t.Errorf("%s: %d %s, want %d and %v", step.body, rw.Code, rw.Body, step.code, step.want)
 			}
 		}
 		time.Sleep(time.Second) // of the bubble's clock
-		if app, _ := c.nodes[2].node.table().App(testApp); app.Settings["leanmessage.recall"] != "on" || len(app.Settings) != 3 {
+		if app, _ := c.nodes[2].node.table().App(testApp); app.Settings["leanmessage.recall"] != "on" || app.Settings["leanmessage.edit"] != "" {
 			t.Errorf("the third node has the settings %v", app.Settings)
 		}
 		if rw := c.web(c.nodes[1], http.MethodGet, "/v1/app", "", testMaster); strings.Contains(rw.Body.String(), "key") || !strings.Contains(rw.Body.String(), testApp) {

@@ -84,11 +84,11 @@ func TestCallsOnAllDevices_TXG129_TXG137_TXG138_TXG139(t *testing.T) {
 		log := late.follow(id)
 		s.says("[ringing accepted ringing timed_out]", pick(log(client.EntryCallStep), func(e client.Entry) client.CallState { return e.Detail.CallState }))
 
+		tea := ann.group("tea", client.Public, "tom")
 		s.all(tom.People().Block(s.ctx, "ann"))
 		sure(ann.Calls().Start(s.ctx, id, client.NewCall{Data: "blocked"}))
 		s.says("[] []", log(client.EntryCallStep), desk())
 
-		tea := ann.group("tea", client.Public, "tom")
 		teaLog := late.follow(tea)
 		sure(ann.Calls().Start(s.ctx, tea, client.NewCall{Data: "blocked", Timeout: time.Second}))
 		s.says("[] []", teaLog(client.EntryCallStep), desk())

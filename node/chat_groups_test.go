@@ -316,6 +316,7 @@ func TestRecallWindow_TXM97(t *testing.T) {
 // The app sets how long a conversation keeps its messages. Data attached to them is deleted too.
 func TestRetention_TXM81(t *testing.T) {
 	play(t, func(s *stage) {
+		s.settings(`{"messages.retention-grace":"0s"}`)
 		ann, tom := s.user("ann"), s.user("tom").watching()
 		id, keep := ann.group("tea", client.Work, "tom"), client.Policy{Retention: new(time.Minute)}
 		old := ann.send(id, client.Draft{Body: []byte("old"), Traits: client.Extensible})

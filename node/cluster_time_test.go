@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/shard/state"
 )
 
 // TestRetentionWaitsForConfirmedTime: a cluster that was off for longer than its retention serves, and deletes
@@ -18,6 +20,7 @@ func TestRetentionWaitsForConfirmedTime(t *testing.T) {
 			return fmt.Sprint(e.Findings)
 		}
 		c.teaAndCake()
+		c.do("", &state.Retain{Conversation: "tea", Millis: (180 * 24 * time.Hour).Milliseconds(), Own: true})
 		c.say("tom", "old", "tea")
 		c.close()
 		time.Sleep(200 * 24 * time.Hour)

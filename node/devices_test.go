@@ -176,8 +176,6 @@ func TestLeanCloudSessionClosesOnAFullDisk(t *testing.T) {
 func TestSessionEndsWithItsToken(t *testing.T) {
 	play(t, func(s *stage) {
 		const life = 10 * time.Second
-		lenient := s.user("tom", withDeviceToken(deviceToken("lenient", life)))
-		s.settings(`{"session.expire":"on"}`)
 		var sessions atomic.Int32
 		fixed, byHand := s.user("tom", withDeviceToken(deviceToken("fixed", life))), s.user("tom", withDeviceToken(deviceToken("hand", life)))
 		sourced := s.user("tom", func(o *client.Options) {
@@ -189,7 +187,7 @@ func TestSessionEndsWithItsToken(t *testing.T) {
 		s.ok(byHand.RefreshToken(s.ctx, deviceToken("hand", time.Hour)))
 		s.after(3 * life)
 		s.same(client.EndReason(fixed.Err()), wire.EndTokenExpired)
-		s.says("<nil> <nil> <nil> 1", lenient.Err(), byHand.Err(), sourced.Err(), sessions.Load())
+		s.says("<nil> <nil> 1", byHand.Err(), sourced.Err(), sessions.Load())
 	})
 }
 

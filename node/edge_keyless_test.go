@@ -169,7 +169,7 @@ func TestEdgeServesOnlyTheAppsOfItsToken(t *testing.T) {
 				t.Errorf("%s knows %v", at.id, apps)
 			}
 		}
-		c.shut(c.dial("ann", foreign, func(o *client.Options) { o.App = second }))
+		c.shut(c.dial("ann", foreign, func(o *client.Options) { o.App, o.Key = second, testMaster }))
 		expect(t, "the edges of the app", strings.Join(c.nodes[0].node.host().ClientURLsFor(testApp), " "), "http://e1:2")
 		raw := c.rawDial(own, rawHello(t, "raw"))
 		defer raw.conn.Close(0, "")

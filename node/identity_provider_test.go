@@ -245,7 +245,6 @@ func TestProviderUsersStaySignedOut(t *testing.T) {
 		c.operate(http.MethodPut, "/v1/users/eve/ban", map[string]int{}, nil)
 		c.wantSignIn(n, key.Token("eve", nil), "forbidden")
 
-		c.settings(`{"session.expire":"on"}`)
 		short := func() string { return key.Token("ann", providerClaims{"exp": time.Now().Unix() + 20}) }
 		fixed := short()
 		renewing, ending := c.dialWith(n, "", short), c.dialWith(n, "", func() string { return fixed })

@@ -110,6 +110,7 @@ func TestPrivateChatsEndWithTheirAccount(t *testing.T) {
 
 func TestPrivateChatsHaveTheirAccountsRetention(t *testing.T) {
 	play(t, func(s *stage) {
+		s.settings(`{"messages.retention-grace":"0s"}`) // for set_policy
 		app := s.user("")
 		shop, bank := app.account("shop"), app.account("bank")
 		retain := func(id wire.ConversationID, keep, grace time.Duration) {

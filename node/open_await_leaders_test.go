@@ -13,7 +13,7 @@ func TestRestartedNodeServesWithCurrentSettings(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		for round := range 18 {
 			n, want := c.nodes[round%3], []string{"on", "off"}[round%2]
-			if rw := c.web(n, http.MethodPatch, "/v1/app", fmt.Sprintf(`{"settings":{"key.public":%q}}`, want), testMaster); rw.Code != http.StatusOK {
+			if rw := c.web(n, http.MethodPatch, "/v1/app", fmt.Sprintf(`{"settings":{"leanmessage.edit":%q}}`, want), testMaster); rw.Code != http.StatusOK {
 				t.Fatalf("%d %s", rw.Code, rw.Body)
 			}
 			c.partition(c.other(n)) // so that the node is back before the election, as after a quick restart
@@ -21,8 +21,8 @@ func TestRestartedNodeServesWithCurrentSettings(t *testing.T) {
 			c.join(c.other(n))
 			c.start(n)
 			c.awaitServing(n)
-			if app, _ := n.node.table().App(testApp); (app.Settings["key.public"] == "on") != (want == "on") {
-				t.Errorf("round %d: %s serves without key.public=%s", round, n.id, want)
+			if app, _ := n.node.table().App(testApp); (app.Settings["leanmessage.edit"] == "on") != (want == "on") {
+				t.Errorf("round %d: %s serves without leanmessage.edit=%s", round, n.id, want)
 			}
 			time.Sleep(3 * time.Second)
 		}
@@ -32,11 +32,11 @@ func TestRestartedNodeServesWithCurrentSettings(t *testing.T) {
 func TestDoctorSeesAChangeMadeAtAnotherNode(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		for round := range 6 {
-			value := []string{"on", "off"}[round%2]
-			c.web(c.nodes[round%3], http.MethodPatch, "/v1/app", fmt.Sprintf(`{"settings":{"key.public":%q}}`, value), testMaster)
+			value := []string{"30d", "forever"}[round%2]
+			c.web(c.nodes[round%3], http.MethodPatch, "/v1/app", fmt.Sprintf(`{"settings":{"messages.retention":%q}}`, value), testMaster)
 			found := c.web(c.nodes[(round+1)%3], http.MethodPost, "/v1/cluster/doctor", "{}", testMaster).Body.String()
-			if strings.Contains(found, "that key signs in as any user") != (value == "off") {
-				t.Errorf("round %d: doctor does not know of key.public=%s", round, value)
+			if strings.Contains(found, "older than 30 days") != (value == "30d") {
+				t.Errorf("round %d: doctor does not know of messages.retention=%s", round, value)
 			}
 		}
 	})

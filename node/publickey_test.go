@@ -2,16 +2,13 @@ package node
 
 import (
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/session"
@@ -40,34 +37,28 @@ func tokenOf(user wire.UserID, key string) string {
 	return sure(client.SignToken(testApp, user, key, time.Now(), time.Hour))
 }
 
-// Each setting that makes the key public ends what present and replaced app keys have signed:
+// Making the key public ends what present and replaced app keys have signed:
 // tokens, session tokens and open sessions. The master key and signing keys go on.
 func TestPublicKeySignsNoToken(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		newer, signing := c.newKey(false, testMaster), c.newSigningKey()
 		signed := c.dial("mary", c.nodes[1], func(o *client.Options) { o.Key = signing.Key })
-		for _, setting := range appsettings.List() {
-			if setting.Name != "key.public" && !strings.HasPrefix(setting.Name, "leanmessage.sign.") {
-				continue
+		tom := c.dial("tom", c.nodes[1], nil)
+		held := c.hello(tokenOf("tom", testKey)).GetWelcome().GetSessionToken()
+		c.settings(`{"key.public":"on"}`)
+		c.awaitEnd(tom)
+		for _, key := range []string{testKey, newer.Key} {
+			if got := c.hello(tokenOf("tom", key)).GetClosing(); wire.Code(got.GetCode()) != wire.CodeUnauthenticated || got.GetText() != auth.ErrPublicKey.Error() {
+				t.Errorf("a token of the app key gets %v", got)
 			}
-			tom := c.dial("tom", c.nodes[1], nil)
-			held := c.hello(tokenOf("tom", testKey)).GetWelcome().GetSessionToken()
-			c.settings(fmt.Sprintf(`{%q:"on"}`, setting.Name))
-			c.awaitEnd(tom)
-			for _, key := range []string{testKey, newer.Key} {
-				if got := c.hello(tokenOf("tom", key)).GetClosing(); wire.Code(got.GetCode()) != wire.CodeUnauthenticated || got.GetText() != auth.ErrPublicKey.Error() {
-					t.Errorf("%s: a token of the app key gets %v", setting.Name, got)
-				}
+		}
+		if held == "" || c.hello(held).GetWelcome() != nil {
+			t.Errorf("the session token %q of the app key still signs in", held)
+		}
+		for _, key := range []string{testMaster, signing.Key} {
+			if again := c.hello(tokenOf("tom", key)).GetWelcome().GetSessionToken(); c.hello(again).GetWelcome().GetUser() != "tom" {
+				t.Error("a secret key does not sign in")
 			}
-			if held == "" || c.hello(held).GetWelcome() != nil {
-				t.Errorf("%s: the session token %q of the app key still signs in", setting.Name, held)
-			}
-			for _, key := range []string{testMaster, signing.Key} {
-				if again := c.hello(tokenOf("tom", key)).GetWelcome().GetSessionToken(); c.hello(again).GetWelcome().GetUser() != "tom" {
-					t.Errorf("%s: a secret key does not sign in", setting.Name)
-				}
-			}
-			c.settings(fmt.Sprintf(`{%q:"off"}`, setting.Name))
 		}
 		if signed.Err() != nil {
 			t.Errorf("the session of the signing key has ended: %v", signed.Err())
@@ -128,14 +119,6 @@ func TestUnsignedSessionTokenEndsWithSignedLogins(t *testing.T) {
 		c.settings(`{"leanmessage.sign.login":"on"}`)
 		if code := c.tryOpen("tom", c.nodes[1], returning(st)).GetErrorMessage().GetCode(); code != leanmessage.CodeSessionTokenExpired {
 			t.Errorf("the token gets %d, want %d", code, leanmessage.CodeSessionTokenExpired)
-		}
-	})
-}
-
-func TestDoctorWarnsOfKeys(t *testing.T) {
-	bubble(t, func(t *testing.T, c *testCluster) {
-		if got := c.web(c.nodes[0], http.MethodPost, "/v1/cluster/doctor", `{}`, testMaster).Body.String(); !strings.Contains(got, "key.public=on") {
-			t.Errorf("doctor says %s", got)
 		}
 	})
 }

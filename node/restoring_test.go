@@ -33,7 +33,7 @@ func (c *testCluster) remote(app wire.AppID) backup.Remote {
 
 // texts returns a conversation's messages as jerry reads them, or why they cannot.
 func (c *testCluster) texts(id wire.ConversationID) string {
-	jerry := c.dial("jerry", c.nodes[0], nil)
+	jerry := c.dial("jerry", c.nodes[0], func(o *client.Options) { o.Key = testMaster })
 	defer c.shut(jerry)
 	page, err := jerry.Conversation(id).History(c.t.Context(), client.Range{OldestFirst: true, Strong: true})
 	if err != nil {

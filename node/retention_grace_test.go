@@ -41,14 +41,14 @@ func TestShorterRetentionCanBeUndone(t *testing.T) {
 		call("POST /v1/conversations/tea/retention/preview", `{"keep":"1s","now":true}`, "at once: 1 message in")
 		call("POST /v1/conversations/none/retention/preview", `{"keep":"1s"}`, "404 ")
 
-		call("PATCH /v1/app", `{"settings":{"messages.retention":"1s","leanmessage.idle":"1s"}}`, ": 2 messages", "back to unchanged", "back to 0s")
+		call("PATCH /v1/app", `{"settings":{"messages.retention":"1s","leanmessage.idle":"1s"}}`, ": 2 messages", "back to forever", "back to 0s")
 		call("PATCH /v1/app", `{"settings":{"messages.retention.pending":""}}`, "400 ")
-		call("PUT /v1/conversations/tea/retention", `{"keep":"1s"}`, ": 1 message in", "back to 180d")
+		call("PUT /v1/conversations/tea/retention", `{"keep":"1s"}`, ": 1 message in", "back to forever")
 		call("POST /v1/set_policy", `{"conversation":"tea","policy":{"retention_seconds":2}}`, "200 ")
 		after(20, "1:a,1:a")
 		call("GET /v1/app", "", "undo_until")
-		call("PATCH /v1/app", `{"settings":{"messages.retention":"unchanged","leanmessage.idle":"0s"}}`, "200 ")
-		call("PUT /v1/conversations/tea/retention", `{"keep":"180d"}`, `{"keep":"180d"}`)
+		call("PATCH /v1/app", `{"settings":{"messages.retention":"forever","leanmessage.idle":"0s"}}`, "200 ")
+		call("PUT /v1/conversations/tea/retention", `{"keep":"forever"}`, `{"keep":"forever"}`)
 		after(20, "1:a,1:a")
 
 		call("PATCH /v1/app", `{"settings":{"messages.retention":"1s"}}`, ": 1 message in")

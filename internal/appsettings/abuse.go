@@ -18,6 +18,7 @@ type AbuseSettings struct {
 	Sessions int64                    // the most user sessions in the whole cluster; 0: no limit
 
 	AppChoosesIDs     bool // when clients create a conversation, they must use a randomly generated id
+	UsersChooseNoIDs  bool // so must the back end when it acts as a user, since it may only be passing their request on
 	AppListsGroups    bool // clients cannot put a conversation into the public directory of groups
 	AppWritesProfiles bool // clients cannot change their user's name, avatar and properties
 	AppCreatesClasses bool // clients can create stored objects only in classes (tables) that already exist
@@ -128,8 +129,8 @@ func (s *AbuseSettings) all() []setting {
 		userList(settingExempt, &s.Exempt, "Users to whom no rate.* limit applies, such as bots. Slow mode, quotas and the leanmessage.rate.* limits still do."),
 		size(SettingStorageQuota, &s.Storage, "Quota: the size of the app's data and files, without replication. Above it, new messages, conversations, objects and files are refused. 0: no limit."),
 		count(SettingSessionQuota, &s.Sessions, "Quota: sessions of the app's users in the whole cluster. Further sign-ins have to wait. 0: no limit."),
-		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 0 },
-			"Who can choose the id of a new conversation. With app, users get only the random ids that the clients generate.", onlyApp, anyone),
+		numbered(settingIDs, func(i int) { s.UsersChooseNoIDs, s.AppChoosesIDs = i == 0, i <= 1 },
+			"Who can choose the id of a new conversation, instead of the random one that a client generates. strict: only the app itself. app: also its back end when it acts as a user.", "strict", onlyApp, anyone),
 		numbered(settingCreators, func(i int) { s.AppCreatesConversations = i == 1 },
 			"Who can create conversations, including direct chats, topics and private chats with official accounts. With app, clients open only those that exist.", anyone, onlyApp),
 		propertyNames(SettingConversationProtected, &s.ProtectedInConversations, "Properties of conversations that only the app's back end can set or remove."),

@@ -11,8 +11,8 @@ import (
 // numbers are LeanCloud's.
 func TestSettingsDefaults(t *testing.T) {
 	got := Parse(nil)
-	if got.Sign != (SignSettings{}) || got.Allow != (AllowSettings{}) {
-		t.Errorf("switches %+v %+v, want all off", got.Sign, got.Allow)
+	if got.Sign != (SignSettings{Login: true}) || got.Allow != (AllowSettings{}) {
+		t.Errorf("switches %+v %+v, want only signed logins", got.Sign, got.Allow)
 	}
 	want := LimitSettings{
 		MessageBytes: 5120, Work: 100, Managers: 50, OnlineQuery: 20, Recipients: 20, UnreadConversations: 50, UnreadMessages: 100,
@@ -21,7 +21,7 @@ func TestSettingsDefaults(t *testing.T) {
 	if got.Limit != want {
 		t.Errorf("limits %+v, want %+v", got.Limit, want)
 	}
-	if want := (TimeSettings{RoomRejoin: 30 * time.Minute, MuteLife: 24 * time.Hour, SessionToken: 24 * time.Hour, Retention: -1}); got.Time != want {
+	if want := (TimeSettings{RoomRejoin: 30 * time.Minute, MuteLife: 24 * time.Hour, SessionToken: 24 * time.Hour}); got.Time != want {
 		t.Errorf("times %+v, want %+v", got.Time, want)
 	}
 	if want := (RateSettings{Send: 60, History: 120, Other: 30}); got.Rate != want {
@@ -41,7 +41,7 @@ func TestSettingsList(t *testing.T) {
 	}
 	seen := map[Settings]string{}
 	for _, s := range list {
-		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", "oidc.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, settingExpire, "pair.", "key.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingAdders, settingListers, settingCreators, SettingConversationProtected, SettingProfileProtected, SettingListProperties, "conversation.defaults.", SettingSearchIndex}
+		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", "oidc.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, "pair.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingListers, settingCreators, SettingConversationProtected, SettingProfileProtected, SettingListProperties, "conversation.defaults.", SettingSearchIndex}
 		if s.Help == "" || s.Values == "" || !slices.ContainsFunc(known, func(p string) bool { return strings.HasPrefix(s.Name, p) }) {
 			t.Errorf("%+v lacks something", s)
 		}
@@ -68,13 +68,15 @@ func another(s Setting) string {
 	switch {
 	case accountExamples[s.Name] != "":
 		return accountExamples[s.Name]
+	case s.Values == "on, off" && s.Default == "on":
+		return "off"
 	case s.Values == "on, off":
 		return "on"
 	case s.Name == settingExempt:
 		return "bot"
 	case strings.HasPrefix(s.Name, "oidc."):
 		return "https://login.example.com"
-	case s.Name == settingListers:
+	case s.Name == settingListers, s.Name == settingClasses:
 		return onlyApp
 	case s.Name == settingJoin:
 		return joinInvited
@@ -100,7 +102,11 @@ func another(s Setting) string {
 		return "_messageReceived"
 	case s.Name == hooksPrefix+".secret":
 		return "0123456789abcdef"
-	case s.Name == hooksPrefix+".down", s.Name == eventsPrefix+"before.down":
+	case s.Name == eventsPrefix+"before.down":
+		return HookDownPass
+	case s.Name == settingIDs:
+		return anyone
+	case s.Name == hooksPrefix+".down":
 		return HookDownRefuse
 	case s.Name == hooksPrefix+".timeout", s.Name == eventsPrefix+"before.timeout":
 		return "2s"

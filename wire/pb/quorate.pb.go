@@ -100,7 +100,7 @@ func (Kind) EnumDescriptor() ([]byte, []int) {
 type Join int32
 
 const (
-	Join_JOIN_UNSPECIFIED Join = 0 // the default of the kind or preset; for a basic conversation, the app setting "conversation.join"
+	Join_JOIN_UNSPECIFIED Join = 0 // the default of the kind or preset; a basic conversation is by invitation, unless the app setting "conversation.join" is "anyone"
 	Join_JOIN_ANYONE      Join = 1 // anyone who knows the id can join
 	Join_JOIN_INVITED     Join = 2 // users must be added by the app, or by a member who may invite
 	Join_JOIN_APPROVAL    Join = 3 // strangers ask with request_join; only in a policy
@@ -1177,7 +1177,7 @@ const (
 	EndReason_END_REASON_SIGNED_OUT    EndReason = 2 // by the user, on this device or another; "unauthenticated"
 	EndReason_END_REASON_TAG_TAKEN     EndReason = 3 // another device signed in with its tag; "conflict"
 	EndReason_END_REASON_DEVICE_LIMIT  EndReason = 4 // a newer device exceeded the app's limit; "conflict"
-	EndReason_END_REASON_TOKEN_EXPIRED EndReason = 5 // the app ends sessions with their tokens; "unauthenticated"
+	EndReason_END_REASON_TOKEN_EXPIRED EndReason = 5 // a session ends with its token; "unauthenticated"
 )
 
 // Enum value maps for EndReason.
@@ -6351,9 +6351,9 @@ func (x *DestroyConversation) GetConversation() string {
 // AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are
 // listed in "skipped".
 //
-// With the app setting "conversation.adders" at "unblocked", a user who has blocked the caller is skipped with
-// "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a
-// unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
+// A user who has blocked the caller is skipped with "forbidden", here and in a creation, which reveals the block. Adding
+// only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still
+// add them, and they can join by themselves.
 type AddMembers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
@@ -7374,8 +7374,7 @@ type PushOptions struct {
 	// Huawei gets it only from the app, since it would keep a user's sound for good.
 	Sound string `protobuf:"bytes,6,opt,name=sound,proto3" json:"sound,omitempty"`
 	// Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have
-	// created the channel. It has up to 64 letters, digits, dots, dashes and underscores. With the setting
-	// "push.verified_sender", a user's channel is ignored.
+	// created the channel. It has up to 64 letters, digits, dots, dashes and underscores. A user's channel is ignored.
 	Channel       string `protobuf:"bytes,7,opt,name=channel,proto3" json:"channel,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -42,7 +42,7 @@ EndReason = Literal["END_REASON_UNSPECIFIED", "END_REASON_KICKED", "END_REASON_S
 - `END_REASON_SIGNED_OUT`: By the user, on this device or another; `unauthenticated`.
 - `END_REASON_TAG_TAKEN`: Another device signed in with its tag; `conflict`.
 - `END_REASON_DEVICE_LIMIT`: A newer device exceeded the app's limit; `conflict`.
-- `END_REASON_TOKEN_EXPIRED`: The app ends sessions with their tokens; `unauthenticated`."""
+- `END_REASON_TOKEN_EXPIRED`: A session ends with its token; `unauthenticated`."""
 
 HookRequestType = Literal["conversation.create", "conversation.update", "member.add", "member.remove", "message.edit", "message.recall", "message.send", "name.set"]
 """The type of a `HookRequest`.
@@ -57,7 +57,7 @@ HookRequestType = Literal["conversation.create", "conversation.update", "member.
 
 Join = Literal["JOIN_UNSPECIFIED", "JOIN_ANYONE", "JOIN_INVITED", "JOIN_APPROVAL", "JOIN_NOBODY"]
 """Says how users can join a conversation by themselves.
-- `JOIN_UNSPECIFIED`: The default of the kind or preset; for a basic conversation, the app setting `conversation.join`.
+- `JOIN_UNSPECIFIED`: The default of the kind or preset; a basic conversation is by invitation, unless the app setting `conversation.join` is `anyone`.
 - `JOIN_ANYONE`: Anyone who knows the id can join.
 - `JOIN_INVITED`: Users must be added by the app, or by a member who may invite.
 - `JOIN_APPROVAL`: Strangers ask with `request_join`; only in a policy.
@@ -271,7 +271,7 @@ class AddFriend(TypedDict, total=False):
     """The other user's id."""
 
 class AddMembers(TypedDict, total=False):
-    """Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  With the app setting `conversation.adders` at `unblocked`, a user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves."""
+    """Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  A user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves."""
     as_user: str
     """The id of the user to act as, instead of the header `X-Quorate-User`."""
     conversation: Required[str]
@@ -312,6 +312,8 @@ class AnswerInvitation(TypedDict, total=False):
 
 class App(TypedDict, total=False):
     """An app and its settings."""
+    event_secret: str
+    """The secret that signs its events; only in the response to the request that generated it."""
     id: Required[str]
     """The app's id."""
     key: str
@@ -322,6 +324,8 @@ class App(TypedDict, total=False):
     """Its name."""
     operator: bool
     """It is the operator's app, which can create other apps."""
+    public_key: bool
+    """It serves LeanCloud's SDKs, which carry its key, so that key signs no token."""
     settings: Required[dict[str, str]]
     """The settings that are set, without secrets."""
     shortened: list[RetentionShortening]
@@ -2922,7 +2926,7 @@ class ProfileReset(TypedDict, total=False):
 class PushOptions(TypedDict, total=False):
     """Changes to the push notification of one message. Title, description and data apply on top of the app's template, and cannot be combined with `push`. Together they have at most 2 KiB.  An edit of the message removes all three. Title and description are ignored if a word list matches one of them, or if a hook or word list has changed the message."""
     channel: str
-    """Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. With the setting `push.verified_sender`, a user's channel is ignored."""
+    """Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. A user's channel is ignored."""
     data: str
     """Reaches the app unchanged, under the key `data`; at most 1 KiB."""
     description: str

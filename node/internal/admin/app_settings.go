@@ -62,8 +62,10 @@ func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	implied := appsettings.Implied(callerApp(h.meta.Table(), r).Settings, settings)
-	maps.Copy(settings, implied)
-	if proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: settings}) {
+	change := map[string]string{}
+	maps.Copy(change, settings)
+	maps.Copy(change, implied)
+	if proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: callerID(r), Settings: change}) {
 		awaitSinks(r.Context())
 		info := h.describe(r, settings, shortened)
 		info.EventSecret = implied[appsettings.SettingEventSecret]

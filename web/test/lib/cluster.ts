@@ -23,6 +23,14 @@ interface DevOptions {
   env?: Record<string, string>;
 }
 
+/** The settings for users who name their groups and never pause. The demo, with its samples, runs without them. */
+const unlimited = [
+  "conversation.ids=anyone",
+  ..."send write read search conversations friend-requests sign-ins background upload-bytes"
+    .split(" ")
+    .map((name) => `rate.${name}=0`),
+].map((setting) => `--app-setting=${setting}`);
+
 /** Three processes of "quorate dev". */
 export class Cluster {
   nodes: Node[] = [];
@@ -108,6 +116,7 @@ export class Cluster {
       [
         "dev",
         "--json",
+        ...(args.includes("--samples") ? [] : unlimited),
         ...args,
         "--dir",
         this.#dir,

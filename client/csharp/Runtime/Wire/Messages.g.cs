@@ -51,7 +51,7 @@ public enum Kind {
 
 /// <summary>Join says how users can join a conversation by themselves.</summary>
 public enum Join {
-	/// <summary>the default of the kind or preset; for a basic conversation, the app setting "conversation.join"</summary>
+	/// <summary>the default of the kind or preset; a basic conversation is by invitation, unless the app setting "conversation.join" is "anyone"</summary>
 	Unspecified = 0,
 	/// <summary>anyone who knows the id can join</summary>
 	Anyone = 1,
@@ -287,7 +287,7 @@ public enum EndReason {
 	TagTaken = 3,
 	/// <summary>a newer device exceeded the app's limit; "conflict"</summary>
 	DeviceLimit = 4,
-	/// <summary>the app ends sessions with their tokens; "unauthenticated"</summary>
+	/// <summary>a session ends with its token; "unauthenticated"</summary>
 	TokenExpired = 5,
 }
 
@@ -993,7 +993,7 @@ public sealed partial class DestroyConversation : Operation<Done> {
 	}
 }
 
-/// <summary>AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in "skipped".  With the app setting "conversation.adders" at "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.</summary>
+/// <summary>AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in "skipped".  A user who has blocked the caller is skipped with "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.</summary>
 public sealed partial class AddMembers : Operation<Done> {
 	/// <summary>the conversation's id</summary>
 	public string Conversation { get; set; } = "";
@@ -1250,7 +1250,7 @@ public sealed partial class PushOptions : WireMessage {
 	public bool KeepBadge { get; set; }
 	/// <summary>Replaces the template's sound: "default", or the name of a file in the app, such as "bell.wav". It has up to 64 letters, digits, dots, dashes and underscores. Android's services get it without the extension, and since Android 8 the notification's channel may override it. Honor, OPPO, vivo and Meizu cannot name a sound, and ignore it. Huawei gets it only from the app, since it would keep a user's sound for good.</summary>
 	public string Sound { get; set; } = "";
-	/// <summary>Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. With the setting "push.verified_sender", a user's channel is ignored.</summary>
+	/// <summary>Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. A user's channel is ignored.</summary>
 	public string Channel { get; set; } = "";
 	internal override void Visit(Codec c) {
 		Disabled = c.Plain(1, Disabled, T.Bool); Title = c.Plain(2, Title, T.String); Description = c.Plain(3, Description, T.String);

@@ -28,7 +28,10 @@ func (c *call) checkLimits() error {
 		return err
 	}
 	if backEnd {
-		return protocol.WithOp(c.Op, c.limits.Take(c.Context, c.use()))
+		if err := c.limits.Take(c.Context, c.use()); err != nil {
+			return protocol.WithOp(c.Op, err)
+		}
+		return c.checkReservedAsUser(c.limits.Settings())
 	}
 	if err := c.takeInOrder(&s.Holds); err != nil {
 		c.permit.Release()

@@ -14,9 +14,8 @@ import (
 
 // checkReserved refuses a user's request for an action that the app has reserved for its back end.
 func (c *call) checkReserved(s *appsettings.AbuseSettings) error {
-	id, profile := wire.ConversationID(c.req.GetCreateConversation().GetId()), c.req.GetSetProfile()
-	switch {
-	case s.AppChoosesIDs && id != "" && !id.Generated():
+	switch profile := c.req.GetSetProfile(); {
+	case s.AppChoosesIDs && choosesID(c.req):
 		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can choose an id (the setting conversation.ids): let the client generate one")
 	case s.AppListsGroups && policyIn(c.req).GetListed():
 		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can list a group (the setting conversation.listers)")
@@ -27,6 +26,21 @@ func (c *call) checkReserved(s *appsettings.AbuseSettings) error {
 	default:
 		return protocol.WithOp(c.Op, checkProtected(s, c.req))
 	}
+}
+
+// checkReservedAsUser is [call.checkReserved] for the back end. As a user, it may do all that the app has reserved for
+// it, except take an id: the back end could not tell that conversation from one that it has created for itself.
+func (c *call) checkReservedAsUser(s *appsettings.AbuseSettings) error {
+	if c.caller.User != "" && s.UsersChooseNoIDs && choosesID(c.req) {
+		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app itself can choose an id (the setting conversation.ids): create the conversation without a user, and name its owner")
+	}
+	return nil
+}
+
+// choosesID reports whether a request names a new conversation with an id that no client has generated.
+func choosesID(req *pb.Request) bool {
+	id := wire.ConversationID(req.GetCreateConversation().GetId())
+	return id != "" && !id.Generated()
 }
 
 // createsAlways reports whether a request cannot succeed without creating a conversation. The requests that may also

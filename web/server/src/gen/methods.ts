@@ -157,7 +157,7 @@ export abstract class Methods {
   }
 
   /**
-   * Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  With the app setting `conversation.adders` at `unblocked`, a user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
+   * Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  A user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves.
    *
    * Runs as the app, or with `X-Quorate-User` or `as_user` as a user.
    */

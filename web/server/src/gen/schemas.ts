@@ -33,7 +33,7 @@ export interface AddFriend {
   user: string;
 }
 
-/** Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  With the app setting `conversation.adders` at `unblocked`, a user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves. */
+/** Adds users to a conversation. A user who adds only themselves joins it. Users who cannot be added are listed in `skipped`.  A user who has blocked the caller is skipped with `forbidden`, here and in a creation, which reveals the block. Adding only that user fails, and so does creating a unique conversation with them, even one that exists. Others can still add them, and they can join by themselves. */
 export interface AddMembers {
   /** The id of the user to act as, instead of the header `X-Quorate-User`. */
   as_user?: string;
@@ -79,6 +79,8 @@ export interface AnswerInvitation {
 
 /** An app and its settings. */
 export interface App {
+  /** The secret that signs its events; only in the response to the request that generated it. */
+  event_secret?: string;
   /** The app's id. */
   id: string;
   /** Its key; only when the app is created. */
@@ -89,6 +91,8 @@ export interface App {
   name?: string;
   /** It is the operator's app, which can create other apps. */
   operator?: boolean;
+  /** It serves LeanCloud's SDKs, which carry its key, so that key signs no token. */
+  public_key?: boolean;
   /** The settings that are set, without secrets. */
   settings: Record<string, string>;
   /** The retention limits that the request shortens, after a grace period. For a GET, those whose grace period has not ended. */
@@ -733,7 +737,7 @@ export interface Conversation {
   id?: string;
   /**
    * `JOIN_ANYONE` if it is open, and otherwise `JOIN_INVITED`. The policy has the exact rule.
-   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; for a basic conversation, the app setting `conversation.join`.
+   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; a basic conversation is by invitation, unless the app setting `conversation.join` is `anyone`.
    * - `JOIN_ANYONE`: Anyone who knows the id can join.
    * - `JOIN_INVITED`: Users must be added by the app, or by a member who may invite.
    * - `JOIN_APPROVAL`: Strangers ask with `request_join`; only in a policy.
@@ -807,7 +811,7 @@ export interface CreateConversation {
   id?: string;
   /**
    * `JOIN_ANYONE` or `JOIN_INVITED`. Chat rooms are always open; unique and temporary conversations never are.
-   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; for a basic conversation, the app setting `conversation.join`.
+   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; a basic conversation is by invitation, unless the app setting `conversation.join` is `anyone`.
    * - `JOIN_ANYONE`: Anyone who knows the id can join.
    * - `JOIN_INVITED`: Users must be added by the app, or by a member who may invite.
    * - `JOIN_APPROVAL`: Strangers ask with `request_join`; only in a policy.
@@ -1111,7 +1115,7 @@ export interface Element {
  * - `END_REASON_SIGNED_OUT`: By the user, on this device or another; `unauthenticated`.
  * - `END_REASON_TAG_TAKEN`: Another device signed in with its tag; `conflict`.
  * - `END_REASON_DEVICE_LIMIT`: A newer device exceeded the app's limit; `conflict`.
- * - `END_REASON_TOKEN_EXPIRED`: The app ends sessions with their tokens; `unauthenticated`.
+ * - `END_REASON_TOKEN_EXPIRED`: A session ends with its token; `unauthenticated`.
  */
 export type EndReason = "END_REASON_UNSPECIFIED" | "END_REASON_KICKED" | "END_REASON_SIGNED_OUT" | "END_REASON_TAG_TAKEN" | "END_REASON_DEVICE_LIMIT" | "END_REASON_TOKEN_EXPIRED";
 
@@ -1153,7 +1157,7 @@ export interface Error {
    * - `END_REASON_SIGNED_OUT`: By the user, on this device or another; `unauthenticated`.
    * - `END_REASON_TAG_TAKEN`: Another device signed in with its tag; `conflict`.
    * - `END_REASON_DEVICE_LIMIT`: A newer device exceeded the app's limit; `conflict`.
-   * - `END_REASON_TOKEN_EXPIRED`: The app ends sessions with their tokens; `unauthenticated`.
+   * - `END_REASON_TOKEN_EXPIRED`: A session ends with its token; `unauthenticated`.
    */
   ended?: EndReason;
   /** The operation that failed, such as `message.send`. */
@@ -1733,7 +1737,7 @@ export interface Invitee {
 
 /**
  * Says how users can join a conversation by themselves.
- * - `JOIN_UNSPECIFIED`: The default of the kind or preset; for a basic conversation, the app setting `conversation.join`.
+ * - `JOIN_UNSPECIFIED`: The default of the kind or preset; a basic conversation is by invitation, unless the app setting `conversation.join` is `anyone`.
  * - `JOIN_ANYONE`: Anyone who knows the id can join.
  * - `JOIN_INVITED`: Users must be added by the app, or by a member who may invite.
  * - `JOIN_APPROVAL`: Strangers ask with `request_join`; only in a policy.
@@ -1817,7 +1821,7 @@ export interface Kicked {
    * - `END_REASON_SIGNED_OUT`: By the user, on this device or another; `unauthenticated`.
    * - `END_REASON_TAG_TAKEN`: Another device signed in with its tag; `conflict`.
    * - `END_REASON_DEVICE_LIMIT`: A newer device exceeded the app's limit; `conflict`.
-   * - `END_REASON_TOKEN_EXPIRED`: The app ends sessions with their tokens; `unauthenticated`.
+   * - `END_REASON_TOKEN_EXPIRED`: A session ends with its token; `unauthenticated`.
    */
   ended?: EndReason;
   /** With all devices: the one that stays signed in. */
@@ -3126,7 +3130,7 @@ export interface Policy {
   invite?: Who;
   /**
    * How users can join by themselves.
-   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; for a basic conversation, the app setting `conversation.join`.
+   * - `JOIN_UNSPECIFIED`: The default of the kind or preset; a basic conversation is by invitation, unless the app setting `conversation.join` is `anyone`.
    * - `JOIN_ANYONE`: Anyone who knows the id can join.
    * - `JOIN_INVITED`: Users must be added by the app, or by a member who may invite.
    * - `JOIN_APPROVAL`: Strangers ask with `request_join`; only in a policy.
@@ -3373,7 +3377,7 @@ export interface ProfileReset {
 
 /** Changes to the push notification of one message. Title, description and data apply on top of the app's template, and cannot be combined with `push`. Together they have at most 2 KiB.  An edit of the message removes all three. Title and description are ignored if a word list matches one of them, or if a hook or word list has changed the message. */
 export interface PushOptions {
-  /** Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. With the setting `push.verified_sender`, a user's channel is ignored. */
+  /** Replaces the template's Android notification channel, which decides the sound since Android 8. The app must have created the channel. It has up to 64 letters, digits, dots, dashes and underscores. A user's channel is ignored. */
   channel?: string;
   /** Reaches the app unchanged, under the key `data`; at most 1 KiB. */
   data?: string;

@@ -66,8 +66,8 @@ extension type const Kind(int number) implements Object {
 
 /// Join says how users can join a conversation by themselves.
 extension type const Join(int number) implements Object {
-  /// The default of the kind or preset; for a basic conversation, the app setting
-  /// "conversation.join".
+  /// The default of the kind or preset; a basic conversation is by invitation, unless the app
+  /// setting "conversation.join" is "anyone".
   static const unspecified = Join(0);
   /// Anyone who knows the id can join.
   static const anyone = Join(1);
@@ -499,7 +499,7 @@ extension type const EndReason(int number) implements Object {
   static const tagTaken = EndReason(3);
   /// A newer device exceeded the app's limit; "conflict".
   static const deviceLimit = EndReason(4);
-  /// The app ends sessions with their tokens; "unauthenticated".
+  /// A session ends with its token; "unauthenticated".
   static const tokenExpired = EndReason(5);
 
   /// The name in the schema without its prefix, or the number if this version does not know it.
@@ -4100,11 +4100,10 @@ final class DestroyConversation extends ConversationOperation<Done> {
 }
 
 /// AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who
-/// cannot be added are listed in "skipped". With the app setting "conversation.adders" at
-/// "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a
-/// creation, which reveals the block. Adding only that user fails, and so does creating a unique
-/// conversation with them, even one that exists. Others can still add them, and they can join by
-/// themselves.
+/// cannot be added are listed in "skipped". A user who has blocked the caller is skipped with
+/// "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and
+/// so does creating a unique conversation with them, even one that exists. Others can still add
+/// them, and they can join by themselves.
 final class AddMembers extends ConversationOperation<Done> {
   const AddMembers({
     this.conversation = '',
@@ -5466,7 +5465,7 @@ final class PushOptions extends WireMessage {
 
   /// Replaces the template's Android notification channel, which decides the sound since Android 8.
   /// The app must have created the channel. It has up to 64 letters, digits, dots, dashes and
-  /// underscores. With the setting "push.verified_sender", a user's channel is ignored.
+  /// underscores. A user's channel is ignored.
   final String channel;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.

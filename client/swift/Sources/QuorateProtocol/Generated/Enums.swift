@@ -22,8 +22,8 @@ public struct Kind: WireEnum {
 public struct Join: WireEnum {
   public let rawValue: Int32
   public init(rawValue: Int32) { self.rawValue = rawValue }
-  /// The default of the kind or preset; for a basic conversation, the app setting
-  /// "conversation.join".
+  /// The default of the kind or preset; a basic conversation is by invitation, unless the app
+  /// setting "conversation.join" is "anyone".
   public static let unspecified = Self(rawValue: 0)
   /// Anyone who knows the id can join.
   public static let anyone = Self(rawValue: 1)
@@ -302,7 +302,7 @@ public struct EndReason: WireEnum {
   public static let tagTaken = Self(rawValue: 3)
   /// A newer device exceeded the app's limit; "conflict".
   public static let deviceLimit = Self(rawValue: 4)
-  /// The app ends sessions with their tokens; "unauthenticated".
+  /// A session ends with its token; "unauthenticated".
   public static let tokenExpired = Self(rawValue: 5)
 }
 

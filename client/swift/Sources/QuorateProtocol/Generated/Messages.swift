@@ -1739,11 +1739,10 @@ public struct DestroyConversation: WireMessage {
 }
 
 /// AddMembers adds users to a conversation. A user who adds only themselves joins it. Users who
-/// cannot be added are listed in "skipped". With the app setting "conversation.adders" at
-/// "unblocked", a user who has blocked the caller is skipped with "forbidden", here and in a
-/// creation, which reveals the block. Adding only that user fails, and so does creating a unique
-/// conversation with them, even one that exists. Others can still add them, and they can join by
-/// themselves.
+/// cannot be added are listed in "skipped". A user who has blocked the caller is skipped with
+/// "forbidden", here and in a creation, which reveals the block. Adding only that user fails, and
+/// so does creating a unique conversation with them, even one that exists. Others can still add
+/// them, and they can join by themselves.
 public struct AddMembers: WireMessage {
   /// The conversation's id.
   public var conversation: String
@@ -2327,7 +2326,7 @@ public struct PushOptions: WireMessage {
   public var sound: String
   /// Replaces the template's Android notification channel, which decides the sound since Android 8.
   /// The app must have created the channel. It has up to 64 letters, digits, dots, dashes and
-  /// underscores. With the setting "push.verified_sender", a user's channel is ignored.
+  /// underscores. A user's channel is ignored.
   public var channel: String
 
   public init() { self.init(disabled: false) }
