@@ -12,23 +12,6 @@ import (
 	"github.com/quorate/quorate/node/auth"
 )
 
-func TestDoctorFindsLegacyFiles(t *testing.T) {
-	bubble(t, func(t *testing.T, c *testCluster) {
-		want := func(warnings int) {
-			t.Helper()
-			if found := c.web(c.nodes[1], http.MethodPost, "/v1/cluster/doctor", "{}", testMaster).Body.String(); strings.Count(found, "files.id-urls=off") != warnings {
-				t.Errorf("want %d warnings: %s", warnings, found)
-			}
-		}
-		c.rest(c.nodes[0], "POST /1.1/files/a.txt", "new", &struct{}{})
-		want(0)
-		c.storeFiles(c.nodes[0], 2)
-		want(1)
-		c.web(c.nodes[0], http.MethodPatch, "/v1/app", `{"settings":{"files.id-urls":"off"}}`, testMaster)
-		want(0)
-	})
-}
-
 // TestImportReplacesContent: content is replaced only by what an import has approved.
 func TestImportReplacesContent(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {

@@ -13,7 +13,6 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/shards/disk"
-	"github.com/quorate/quorate/node/internal/shards/filestore"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
@@ -62,7 +61,6 @@ func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 	if !n.cfg.isEdge() {
 		p.Scheduled, p.PlainBackups, p.CrowdedBackups = n.backupJobs.Scheduled(), n.backupJobs.Unencrypted(), n.backupJobs.Crowded()
 		p.Backup, _ = n.backupJobs.Status()
-		p.Apps, p.HasLegacyFiles = n.table().Apps(), filestore.NewObjects(n.meta, n.shards).HasLegacyFiles
 		p.ShardsAhead = n.shards.DatedInFuture()
 		p.Survey, p.Witnessed = n.survey(), doctor.Witnessed(n.table(), n.cfg.Node, examiner)
 	}

@@ -13,7 +13,6 @@ type FileSettings struct {
 	MaxBytes int    // maximum size of one file
 	URL      string // base URL of files; empty: the address at which the client requested the upload
 	Domains  string // the domains that served the files before they were imported from LeanCloud, separated by spaces
-	IDURLs   bool   // files stored by release 0.3.0 or earlier can be downloaded by their id alone
 
 	Uploads, Bytes RateLimit // the limits on the number of new files, and on uploaded bytes
 
@@ -31,6 +30,10 @@ func IsFileDomain(texts map[string]string, name string) bool {
 	return domains != "" && slices.Contains(strings.Fields(domains), strings.ToLower(name))
 }
 
+// RefusesIDURLs reports whether an app has stored "off" for the retired setting files.id-urls. Not even its public files
+// can then be downloaded by their id alone.
+func RefusesIDURLs(texts map[string]string) bool { return texts[filesPrefix+"id-urls"] == "off" }
+
 const filesPrefix = "files."
 
 const settingFileSize = filesPrefix + "size"
@@ -42,10 +45,8 @@ func (s *Settings) files() []setting {
 	ttl.Name = filesPrefix + "links.ttl"
 	permanent := baseURL(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",
 		"The nodes' public URL, to give files of the native protocol a link that LeanCloud's SDKs can show. Anyone who has it can read the file until its message is gone.")
-	byID := toggle("", &s.Files.IDURLs, "Files that an old release stored without a URL token can be downloaded by their id, whatever their ACL says. off: their readers get new URLs, and the old ones stop working.")
-	byID.Name, byID.Default = filesPrefix+"id-urls", "on"
 	return slices.Concat(
-		[]setting{size, ttl, permanent, byID, domains(&s.Files.Domains), baseURL(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
+		[]setting{size, ttl, permanent, domains(&s.Files.Domains), baseURL(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
 			"Base URL of new and imported files, such as a CDN or a separate domain. none: the address that the client used.")},
 		s.Files.Uploads.settings(filesPrefix+"rate.uploads", 600, 10_000, "new files"),
 		s.Files.Bytes.settings(filesPrefix+"rate.bytes", 1<<30, 4<<30, "uploaded bytes"),

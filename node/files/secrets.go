@@ -2,17 +2,15 @@ package files
 
 import (
 	"encoding/json"
-	"slices"
 
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/shard/document"
 )
 
 // The names of the secrets of a file's database object, in addition to [SecretUploader]. A secret is a field that only
 // nodes can read, never clients. Each of these secrets holds a JSON string.
 const (
 	// SecretURLToken is the unguessable part of the file's URL. A file without this secret is a legacy file from
-	// release 0.3.0 or earlier, and might be downloadable by its id alone.
+	// release 0.3.0 or earlier, which its id alone downloads if its ACL is public.
 	SecretURLToken = "urlToken"
 	// SecretBucketSum is the SHA-256 of content that a node has written to a bucket.
 	SecretBucketSum = "bucketSum"
@@ -33,13 +31,4 @@ func SumOf(o *data.Object) string {
 		return content.Sum.String()
 	}
 	return Secret(o, SecretBucketSum)
-}
-
-// IsLegacy reports whether a file is from release 0.3.0 or earlier: it has content, but no [SecretURLToken].
-func IsLegacy(file *document.Document) bool {
-	if slices.ContainsFunc(file.Secrets, func(c document.Column) bool { return c.Name == SecretURLToken }) {
-		return false
-	}
-	_, stored := ContentOf(file.Column(ColumnContent))
-	return stored
 }

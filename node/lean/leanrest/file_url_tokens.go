@@ -7,11 +7,13 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
+	stored "github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -19,19 +21,19 @@ import (
 // A file's id is not secret, because any object that refers to the file reveals the id. A download therefore needs the
 // token in the file's URL. That URL is stored in the file's own object, so only callers who are allowed to read that
 // object can see the URL. Legacy files are files that were stored by release 0.3.0 or earlier. They have no token of
-// their own.
+// their own, and old messages have their URLs. So the id is enough for those that anybody may read.
 
 // authorize refuses a download whose URL lacks the file's token. The error is the same as for a file that does not
 // exist. The file's token is not needed if the file was found by its key, if the URL has a valid export token, or if
-// the file is a legacy file and the setting files.id-urls is on.
+// the file is a public legacy file.
 func (c *contentServer) authorize(r *http.Request, object *data.Object, at files.Place) error {
 	requested, byID := fileurl.Parse(r.URL.Path, at.ID)
 	if !byID { // the URL has no file id: the file was found by its key, under one of the app's domains
 		return nil
 	}
 	own := files.Secret(object, files.SecretURLToken)
-	stored, _ := parseURLColumn(object.Columns["url"], at.ID) // the URL of an imported file may have a token from another cluster
-	if requested.Token != "" && (auth.SameSecret(requested.Token, own) || auth.SameSecret(requested.Token, stored.Token)) {
+	imported, _ := parseURLColumn(object.Columns["url"], at.ID) // the URL of an imported file may have a token from another cluster
+	if requested.Token != "" && (auth.SameSecret(requested.Token, own) || auth.SameSecret(requested.Token, imported.Token)) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
@@ -43,13 +45,14 @@ func (c *contentServer) authorize(r *http.Request, object *data.Object, at files
 	exports := func(master string) bool {
 		return master != "" && auth.SameSecret(r.URL.Query().Get(fileurl.ExportParameter), fileurl.ExportToken(master, string(at.App), at.ID))
 	}
-	if own == "" && appsettings.Parse(app.Settings).Files.IDURLs || slices.ContainsFunc(auth.KeysOf(&app).MasterKeys(), exports) {
+	legacy := newLegacyURLs(c.host.Objects(), &app)
+	if own == "" && legacy.servesByID(object.Columns[stored.ColumnACL]) || slices.ContainsFunc(auth.KeysOf(&app).MasterKeys(), exports) {
 		return nil
 	}
 	if own != "" || requested.Token == "" {
 		return data.ErrNotFound
 	}
-	token, err := (&legacyURLs{objects: c.host.Objects(), app: at.App}).token(ctx, at.ID)
+	token, err := legacy.token(ctx, at.ID)
 	if err == nil && !auth.SameSecret(requested.Token, token) {
 		return data.ErrNotFound
 	}
@@ -66,21 +69,30 @@ func parseURLColumn(column json.RawMessage, id string) (fileurl.URL, bool) {
 // seed. The seed is in the object's Secrets, which only nodes can read. No route serves the class.
 const seedClass, seedName = "_FileURL", "seed"
 
-// legacyURLs adds tokens to the URLs of legacy files. While the app's setting files.id-urls is on, these files can be
-// downloaded without a token. Once the app turns the setting off, their URLs need tokens.
+// legacyURLs adds tokens to the URLs of those legacy files that their id does not download.
 //
 // The tokens are derived from one random seed per app. So no file has to be rewritten, and the tokens stay valid when
 // the app's keys change. Each legacyURLs is used by only one request.
 type legacyURLs struct {
-	objects data.Store
-	app     wire.AppID
-	idURLs  bool   // the setting files.id-urls
-	seed    string // read on first use
+	objects    data.Store
+	app        wire.AppID
+	tokensOnly bool   // see [appsettings.RefusesIDURLs]
+	seed       string // read on first use
+}
+
+func newLegacyURLs(objects data.Store, app *cluster.App) *legacyURLs {
+	return &legacyURLs{objects: objects, app: app.ID, tokensOnly: appsettings.RefusesIDURLs(app.Settings)}
+}
+
+// servesByID reports whether a legacy file needs no token. A file without an ACL is public.
+func (l *legacyURLs) servesByID(acl json.RawMessage) bool {
+	file := stored.Document{Columns: []stored.Column{{Name: stored.ColumnACL, Value: acl}}}
+	return !l.tokensOnly && file.Allows(&stored.Asker{}, false)
 }
 
 func (q *request) legacyURLs() *legacyURLs {
 	if q.fileURLs == nil {
-		q.fileURLs = &legacyURLs{objects: q.host.Objects(), app: q.app.ID, idURLs: q.settings.Files.IDURLs}
+		q.fileURLs = newLegacyURLs(q.host.Objects(), &q.app)
 	}
 	return q.fileURLs
 }
@@ -110,13 +122,11 @@ func (l *legacyURLs) token(ctx context.Context, id string) (string, error) {
 // addToken adds the file's token to the URL in a file's document. It does so only if the URL has no token and would not
 // work without one.
 func (l *legacyURLs) addToken(ctx context.Context, document map[string]any) error {
-	if l.idURLs {
-		return nil
-	}
 	id, _ := document["objectId"].(string)
 	column, _ := document["url"].(json.RawMessage)
 	u, ours := parseURLColumn(column, id)
-	if !ours || u.Token != "" {
+	acl, _ := document[stored.ColumnACL].(json.RawMessage)
+	if !ours || u.Token != "" || l.servesByID(acl) {
 		return nil
 	}
 	token, err := l.token(ctx, id)

@@ -75,6 +75,23 @@ func TestLegacyFileURLs(t *testing.T) {
 	}
 	w.plain(get, old, "").is("old")
 
+	setACL := func(acl string) {
+		t.Helper()
+		if _, err := w.objects.Save(t.Context(), &data.Save{
+			Place: data.Place{App: testApp, Class: files.Class, ID: f.ID}, By: data.Asker{Node: true},
+			Changes: []data.Change{{Path: "ACL", Op: jsonop.Set, Value: json.RawMessage(acl)}},
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	setACL(`{"*":{"write":true},"ann":{"read":true}}`)
+	w.wantNoDownloadByID(f.ID)
+	w.master(get, "/1.1/files/"+f.ID, "").ok(&f)
+	w.plain(get, f.URL, "").is("old")
+	setACL(`{"*":{"read":true}}`)
+	w.plain(get, old, "").is("old")
+	w.plain(get, f.URL, "").is("old")
+
 	w.app.Settings["files.id-urls"] = "off"
 	w.wantNoDownloadByID(f.ID)
 	w.client(get, "/1.1/files/"+f.ID, "").ok(&f)
@@ -85,10 +102,6 @@ func TestLegacyFileURLs(t *testing.T) {
 	}
 	w.app.MasterKey = "rotated"
 	w.plain(get, f.URL, "").is("old")
-
-	w.app.Settings["files.id-urls"] = "on"
-	w.plain(get, f.URL, "").is("old")
-	w.plain(get, old, "").is("old")
 }
 
 func TestStoredCopyDoesNotRevealFileURL(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"sync"
 
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
@@ -300,6 +299,5 @@ func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) 
 	if err != nil {
 		return nil, err
 	}
-	urls := &legacyURLs{objects: store, app: app, idURLs: appsettings.Parse(current.Settings).Files.IDURLs}
-	return call, expandFiles(ctx, classes.New(store, host.Millis), urls, call)
+	return call, expandFiles(ctx, classes.New(store, host.Millis), newLegacyURLs(store, &current), call)
 }

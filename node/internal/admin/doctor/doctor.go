@@ -74,7 +74,6 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	})
 	e.checkResponders(nodes, responders())
 	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
-	e.checkIDURLs(d.table().Apps())
 	e.found = append(e.found, <-providers...)
 	return e.report()
 }

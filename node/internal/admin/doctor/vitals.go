@@ -49,9 +49,6 @@ type Vitals struct {
 
 	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // how far each replica's time is ahead of the cluster's
 
-	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps with files on this node that can be downloaded by id alone
-	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files could not all be checked in time
-
 	ClosesImported bool `json:"closes_imported,omitempty"` // always true; the doctor of a 0.6.0 peer warns without it
 
 	skew time.Duration // a lower bound on how far its clock differs from that of the node that runs the doctor
@@ -83,9 +80,6 @@ type Probe struct {
 	// Probe.Witnessed.
 	Survey    *Survey
 	Witnessed []cluster.Node
-	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. The list is empty on an edge node.
-	Apps           []cluster.App
-	HasLegacyFiles func(context.Context, wire.AppID) (bool, error)
 }
 
 // Measure returns the vitals. If fix is true, it also removes other users' access to the data directory.
@@ -99,7 +93,6 @@ func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 	}
 	v.ShardsAhead = p.ShardsAhead
 	witnessed := p.Survey.start(ctx, p.Witnessed)
-	p.findIDURLs(ctx, &v)
 	v.Unreachable = unreachable(ctx, new(net.Dialer).DialContext, p.Addresses)
 	v.Witnessed = witnessed()
 	if p.UDP == nil {

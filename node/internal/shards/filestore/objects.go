@@ -2,7 +2,6 @@ package filestore
 
 import (
 	"cmp"
-	"context"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
@@ -108,23 +107,4 @@ func (o *Objects) EachBegun(visit func(at files.Place, until int64) bool) error 
 		}
 	}
 	return nil
-}
-
-// HasLegacyFiles reports whether the app has a legacy file in the node's replicas. A legacy file is one whose download
-// URL lacks a secret token. Early releases stored such files.
-func (o *Objects) HasLegacyFiles(ctx context.Context, app wire.AppID) (found bool, err error) {
-	for _, r := range o.replicas.All() {
-		if checkInService(r) != nil { // the nodes with the shard's other replicas check the same files
-			continue
-		}
-		var stopped error
-		err = r.State.Documents.Each(app, files.Class, func(d *document.Document) bool {
-			found, stopped = files.IsLegacy(d), ctx.Err()
-			return !found && stopped == nil
-		})
-		if err = cmp.Or(err, stopped); found || err != nil {
-			break
-		}
-	}
-	return found, err
 }
