@@ -103,7 +103,7 @@ func ObjectsOf(n *Node) data.Store { return n.shardClient.Objects() }
 
 // reports returns the store of all apps' moderation reports.
 func (h frontendHost) reports() moderation.Reports {
-	return moderation.Reports{Store: h.Objects(), Millis: h.Millis, Files: h.Client}
+	return moderation.Reports{Store: h.Objects(), Millis: h.Millis, Files: h.Client, Shards: h.Client}
 }
 
 // Self implements [frontend.Host].

@@ -99,7 +99,7 @@ func (n *Node) newCleanupRunner() *cleanup.Runner {
 }
 
 // runRetention starts the jobs that delete expired data: idle conversations, messages past their retention period, the
-// private chats of destroyed official accounts, and the data that is kept for undoing imports.
+// private chats of destroyed official accounts, the data that is kept for undoing imports, and the copies in reports.
 func (n *Node) runRetention() {
 	jobs := retention.New(n.table, n.shards, n.shardClient, n.clock.Trusted, n.env.Logger)
 	n.parts.run("idle conversations", jobs.RunIdleExpiry)
@@ -108,4 +108,7 @@ func (n *Node) runRetention() {
 	n.parts.run("scans of private chats", chats.RunScans)
 	n.parts.run("changes of official accounts", chats.RunChanges)
 	n.parts.run("undo data of imports", func(ctx context.Context) error { return jobs.RunUndoExpiry(ctx, n.shardClient.Objects(), n.files) })
+	n.parts.run("copies in decided reports", func(ctx context.Context) error {
+		return jobs.RunReportExpiry(ctx, lazyHost(n.host).reports, n.meta.IsLeader)
+	})
 }

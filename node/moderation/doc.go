@@ -4,7 +4,8 @@
 //   - filter.go: the interceptor that checks messages before they are stored;
 //   - auto_report.go: reports stored messages that contain report-only words;
 //   - reports.go: reports and the decisions on them;
-//   - evidence.go: keeps the files of reported messages until the decision.
+//   - evidence.go: keeps the files of reported messages until the decision;
+//   - expiry.go: deletes a decided report's copy once its message or conversation is gone.
 //
 // Invariants:
 //

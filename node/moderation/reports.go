@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -43,7 +44,8 @@ type Report struct {
 	Decision *Decision `json:"decision,omitempty" schema:"ReportVerdict" help:"the decision; absent while it is pending"`
 }
 
-// Reported is a copy of the message at the time of the report.
+// Reported is a copy of the message at the time of the report. Once the report is decided and the message no longer
+// exists, only ID, From, Timestamp and Editor stay.
 type Reported struct {
 	ID          wire.MessageID  `json:"id" help:"the message's id"`
 	From        wire.UserID     `json:"from" help:"the sender's id"`
@@ -97,6 +99,7 @@ type Reports struct {
 	Store  data.Store
 	Millis func() int64 // the wall clock
 	Files  FileHolder   // nil: the files of reported messages are not kept
+	Shards Querier      // nil only for a caller that shows no report: see [Reports.expire]
 }
 
 const (
@@ -181,7 +184,7 @@ func (r Reports) Get(ctx context.Context, app wire.AppID, id string) (*Report, e
 	if err != nil {
 		return nil, err
 	}
-	return reportOf(o)
+	return r.read(ctx, app, o)
 }
 
 // Wanted selects the reports to list.
@@ -255,15 +258,16 @@ func (r Reports) findObjects(ctx context.Context, s *data.Search, where conditio
 		return nil, nil, err
 	}
 	all := make([]*Report, len(found.Objects))
-	for i := range found.Objects {
-		if all[i], err = reportOf(&found.Objects[i]); err != nil {
-			return nil, nil, err
-		}
+	errs := make([]error, len(all))
+	tasks.ForEach(len(all), concurrentReads, func(i int) { all[i], errs[i] = r.read(ctx, s.App, &found.Objects[i]) })
+	if err := cmp.Or(errs...); err != nil {
+		return nil, nil, err
 	}
 	return all, found, nil
 }
 
-// Decide records the decision on a report. A second decision fails with a [DecidedError].
+// Decide records the decision on a report, and returns the report as the moderator has seen it. A second decision fails
+// with a [DecidedError].
 func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decision) (*Report, error) {
 	d.At = r.Millis()
 	document, err := json.Marshal(d)
@@ -290,6 +294,8 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 	report, err := reportOf(o)
 	if err == nil {
 		_ = r.release(ctx, app, report.Conversation, id, report.Message.Files) // on failure the decision stands, and ReleaseIfSettled releases the files later
+		// On failure, the next read or sweep ends the copy.
+		_, _ = r.read(ctx, app, o)
 	}
 	return report, err
 }
