@@ -11,14 +11,17 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/importer"
 	"github.com/quorate/quorate/internal/importer/archive"
 	"github.com/quorate/quorate/internal/importer/download"
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/plural"
 )
@@ -28,6 +31,8 @@ type historyFlags struct {
 	SkipInvalid bool   `help:"Import the valid records even if the files have errors."`
 	AppendOlder bool   `help:"Append messages that are older than the last one of their conversation, instead of refusing them."`
 	IDMap       string `name:"id-map" help:"The file of the ids that the import changes. Later imports read it. The default is quorate-ids-APP.jsonl in the current directory." placeholder:"FILE"`
+	DumpTime    string `help:"When the files were read from their source, as in 2026-03-01T12:00:00Z, or \"now\". It overrides their headers. Files that would undo newer ones are refused." placeholder:"TIME"`
+	MemberLists string `help:"Whether the files list all members of a conversation, where they do not say: complete or partial. With complete, imported members whom they lack are removed." placeholder:"KIND"`
 	Translate   string `help:"Write the records and files to this new directory in the history format, instead of importing them. Needs no cluster." placeholder:"DIR"`
 
 	Download        bool     `help:"Copy the files that have only a URL. Without it, messages keep their links."`
@@ -63,6 +68,7 @@ func (f *historyFlags) historyFlag() string {
 	return firstSet(map[string]bool{
 		"--skip-invalid": f.SkipInvalid, "--append-older": f.AppendOlder, "--id-map": f.IDMap != "", "--translate": f.Translate != "", "--download": f.Download,
 		"--max-unpacked-size": f.MaxUnpackedSize != "", "--max-unpacked-ratio": f.MaxUnpackedRatio != 0, "--max-files": f.MaxFiles != 0,
+		"--dump-time": f.DumpTime != "", "--member-lists": f.MemberLists != "",
 	})
 }
 
@@ -78,7 +84,13 @@ func (c *appImportCmd) leanCloudFlag() string {
 func (c *appImportCmd) historyOptions() (h importer.HistoryOptions, err error) {
 	h = importer.HistoryOptions{From: c.From, SkipInvalid: c.SkipInvalid, AppendOlder: c.AppendOlder, IDMap: c.IDMap}
 	h.Limits = archive.Limits{Ratio: c.MaxUnpackedRatio, Entries: c.MaxFiles}
-	clusterFlag := firstSet(map[string]bool{"--dry-run": c.DryRun, "--verify": c.Verify, "--resend": c.Again, "--append-older": c.AppendOlder, "--id-map": c.IDMap != ""})
+	clusterFlag := firstSet(map[string]bool{
+		"--dry-run": c.DryRun, "--verify": c.Verify, "--resend": c.Again, "--append-older": c.AppendOlder, "--id-map": c.IDMap != "",
+		"--dump-time": c.DumpTime != "", "--member-lists": c.MemberLists != "",
+	})
+	if err := c.describeFiles(&h); err != nil {
+		return h, err
+	}
 	switch {
 	case c.From != "" && !slices.Contains(importer.Formats(), c.From):
 		return h, misused("--from is %q, expected one of %s", c.From, strings.Join(importer.Formats(), ", "))
@@ -94,6 +106,25 @@ func (c *appImportCmd) historyOptions() (h importer.HistoryOptions, err error) {
 	}
 	h.Download, err = c.downloader()
 	return h, err
+}
+
+// describeFiles sets the options with which the user says what the files do not.
+func (f *historyFlags) describeFiles(h *importer.HistoryOptions) error {
+	switch f.MemberLists {
+	case "":
+	case "complete", "partial":
+		h.CompleteMembers = new(f.MemberLists == "complete")
+	default:
+		return misused("--member-lists is %q, expected complete or partial", f.MemberLists)
+	}
+	if f.DumpTime == "now" {
+		h.Time = format.Time(clock.System().UnixMilli())
+	} else if f.DumpTime != "" {
+		if err := h.Time.UnmarshalJSON([]byte(strconv.Quote(f.DumpTime))); err != nil {
+			return misused("--dump-time: %v", err)
+		}
+	}
+	return nil
 }
 
 func parseSizeFlag(name, text string) (int64, error) {
@@ -149,7 +180,7 @@ func (c *appImportCmd) importHistory(ctx context.Context, e *env, o importer.Opt
 	if report == nil {
 		return err
 	}
-	if err := errors.Join(err, c.printHistory(e, report, errors.Is(err, importer.ErrInvalid))); err != nil {
+	if err := errors.Join(err, c.printHistory(e, report, errors.Is(err, importer.ErrInvalid) || errors.Is(err, importer.ErrAmbiguous))); err != nil {
 		return err
 	}
 	return c.historyOutcome(e, report)

@@ -45,7 +45,7 @@ func TestImportRemovesLeavers(t *testing.T) {
 	expectReaders("ann bob dan")
 	expectImport(t, "new", 0, "member 3 1 1 0 1 0 0")
 	expectReaders("ann cat dan")
-	expectImport(t, "old", 0, "an earlier import had newer data", "are not added again")
+	expectImport(t, "old", 1, "nothing was imported", "may be older", "--dump-time")
 	expectReaders("ann cat dan")
 	expectImport(t, "new --verify", 0, "member 2 0 2")
 
@@ -72,11 +72,12 @@ func TestImportComparesLongAndPartialMemberLists(t *testing.T) {
 		saveLines(t, "c.json", fmt.Sprintf(`{'channel_url':'c','name':'C','joined_member_count':%d,'members':[%s]}`, count, strings.Join(listed, ",")))
 	}
 	save(4201, members)
-	if _, out, errs := try(t, "app", "import", "c.json"); !strings.Contains(out, "4,200") && !strings.Contains(out, "4200") || strings.Contains(out+errs, "cannot be detected") {
+	if _, out, errs := try(t, "app", "import", "c.json"); !strings.Contains(out, "4,200") && !strings.Contains(out, "4200") {
 		t.Fatal(out, errs)
 	}
 	save(4200, members[:5])
-	expectImport(t, "c.json", 0, "member 5 0 5 0 0 0 0", "cannot be detected")
+	expectImport(t, "c.json", 1, "nothing was imported", "imported members", "--member-lists")
+	expectImport(t, "c.json --member-lists partial", 0, "member 5 0 5 0 0 0 0")
 	save(4198, members[1:4199])
 	expectImport(t, "c.json", 0, "no longer list 2 imported members")
 }

@@ -45,7 +45,7 @@ type Options struct {
 	// Left receives each line that was rejected, or imported only in part. The report has only the first ones.
 	// It may be called concurrently.
 	Left func(Remark)
-	// CheckApp may refuse a fetched directory, by the id of its app, before anything is sent. Default: all are accepted.
+	// CheckApp may refuse a fetch or an export, by the id of its app, before anything is sent. Default: all are accepted.
 	CheckApp func(dir, app string) error
 	// Reading supplies what files do not say about themselves, such as their class.
 	Reading source.Options

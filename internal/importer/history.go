@@ -7,9 +7,11 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/quorate/quorate/internal/importer/archive"
 	"github.com/quorate/quorate/internal/importer/download"
+	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/internal/importer/plan"
 	"github.com/quorate/quorate/internal/plural"
@@ -28,6 +30,10 @@ type HistoryOptions struct {
 	SkipInvalid bool
 	// AppendOlder appends a new message even if its conversation has newer ones.
 	AppendOlder bool
+	// Time is when the files were read from the source. It overrides their headers.
+	Time format.Time
+	// CompleteMembers applies to the conversations whose records do not have [format.Conversation.CompleteMembers].
+	CompleteMembers *bool
 
 	// File asks a node how much of a file it has or, with content, sends the rest. Errors are retried as those of
 	// Options.Send are. By default no content is sent.
@@ -38,6 +44,10 @@ type HistoryOptions struct {
 
 // ErrInvalid means that nothing was imported because some input is invalid. [Report.Invalid] says which.
 var ErrInvalid = errors.New("nothing was imported")
+
+// ErrAmbiguous means that nothing was imported because the files are valid, but the result might be wrong. The error says
+// what the user must state.
+var ErrAmbiguous = errors.New("nothing was imported")
 
 // historyMemory is the folder in Options.Memory for the progress of [History].
 const historyMemory = "history"
@@ -51,6 +61,7 @@ type historyRun struct {
 	plan    *plan.Plan
 	memory  *memory
 	leavers leavers
+	observe func(i *item, outcome byte) // gets each record's outcome, concurrently
 }
 
 // History imports files in the history format, or another service's export. It returns [ErrLeanCloud], and does
@@ -65,8 +76,12 @@ func History(ctx context.Context, o Options, h HistoryOptions) (*Report, error) 
 		return nil, err
 	}
 	defer sources.close()
-	r := &historyRun{Options: &o, history: h, tally: newTally(&o, sources.format)}
+	r := &historyRun{Options: &o, history: h, tally: newTally(&o, sources.format), observe: func(*item, byte) {}}
 	node, err := r.greet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	earlier, err := r.readDumps(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -75,19 +90,17 @@ func History(ctx context.Context, o Options, h HistoryOptions) (*Report, error) 
 		return nil, err
 	}
 	defer ids.Close()
+	ids.Expect(earlier.Mapped)
 	err = r.check(ctx, sources, ids)
 	if r.plan == nil {
 		return nil, err
 	}
 	defer r.plan.Close()
 	if err == nil {
-		err = r.plan.Resolve(func(all []plan.Reference) ([]plan.Reference, error) { return r.lookUp(ctx, all) })
+		err = r.compareWithCluster(ctx)
 	}
 	if err == nil {
-		err = r.refuseInvalid()
-	}
-	if err == nil {
-		err = r.findLeavers(ctx)
+		err = r.begin(ctx, node, earlier.Recent, r.describeDump(ids.AddedConversations()))
 	}
 	if err == nil {
 		err = r.saveIDs(ids)
@@ -96,6 +109,36 @@ func History(ctx context.Context, o Options, h HistoryOptions) (*Report, error) 
 		err = r.sendAll(ctx, node)
 	}
 	return r.tally.finish(err == nil), err
+}
+
+// compareWithCluster checks the files' app and their references, and finds the members whom they lack.
+func (r *historyRun) compareWithCluster(ctx context.Context) error {
+	for _, app := range r.plan.Apps {
+		if r.CheckApp == nil {
+			break
+		}
+		if err := r.CheckApp(strings.Join(r.Paths, " "), string(app)); err != nil {
+			return fmt.Errorf("%w: %w", ErrAmbiguous, err)
+		}
+	}
+	if err := r.plan.Resolve(func(all []plan.Reference) ([]plan.Reference, error) { return r.lookUp(ctx, all) }); err != nil {
+		return err
+	}
+	if err := r.refuseInvalid(); err != nil {
+		return err
+	}
+	return r.findLeavers(ctx)
+}
+
+// begin makes the last checks, and then the first change.
+func (r *historyRun) begin(ctx context.Context, node *loader.Answer, earlier []loader.Dump, d loader.Dump) error {
+	if err := r.refuseOlder(ctx, node, earlier, d); err != nil {
+		return err
+	}
+	if err := r.leavers.refuseUndecided(); err != nil {
+		return err
+	}
+	return r.rememberDump(ctx, d)
 }
 
 // greet makes sure that the cluster can import history, before the files are read.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/quorate/quorate/internal/importer/format"
@@ -15,12 +16,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-const (
-	leaversUnknown = "members who have left since an earlier import cannot be detected, because the files may not list all members of the conversation"
-	leaversInvalid = "members whom the files no longer list stay, because their records may be among the invalid ones"
-	leaversOlder   = `members whom the files do not list stay, because an earlier import had newer data: if the files are newer, set a conversation's "updated" to their time`
-	leaverReturns  = "members whom the import of newer files has removed are not added again"
-)
+const leaversInvalid = "members whom the files no longer list stay, because their records may be among the invalid ones"
 
 // The limits of one lookup: its conversations, and the users whom the files name in them.
 const lookupRosters, lookupUsers = 500, 100_000
@@ -30,33 +26,33 @@ type membership struct {
 	user         wire.UserID
 }
 
-// leaver is a member whom an import has stored, and whom a complete member list lacks.
+// leaver is a member whom an import has stored, and whom a member list lacks.
 type leaver struct {
 	membership
 
 	at reader.Position
 }
 
-// leavers is the difference between the files' complete member lists and what earlier imports have stored.
-//
-// No export says when it was made. So the files count as older than an earlier import if one of their conversations has
-// imported data that is later than every time in the files. That is decided for all conversations together, because a
-// quiet one has no evidence of its own.
+// leavers is the difference between the files' member lists and what earlier imports have stored.
 type leavers struct {
-	all     []leaver
-	removed map[membership]bool // an import has removed them, and the files list them
-	older   bool
+	all       []leaver
+	undecided []leaver // the files lack them, and do not say whether their list is complete
+
+	complete  bool  // some list is complete
+	returning bool  // the files list a member whom an import has removed
+	newest    int64 // the latest time in what was imported into the files' conversations
+	invalid   bool  // the files have invalid records, which may be those of members
 }
 
-// findLeavers compares the member lists. The history format has deleted records, so its files need the comparison only
-// if they ask for it.
+// findLeavers compares the member lists.
 func (r *historyRun) findLeavers(ctx context.Context) error {
-	r.leavers.removed = map[membership]bool{}
-	if r.tally.report.From == nativeFormat && !r.plan.HasCompleteMembers {
-		return nil
-	}
+	r.leavers.invalid = r.tally.report.Invalid.Count > 0
 	rosters, users := map[wire.ConversationID]*plan.Roster{}, 0
 	err := r.plan.Rosters(func(roster *plan.Roster) error {
+		if roster.Complete == nil && roster.Described {
+			roster.Complete = r.history.CompleteMembers
+		}
+		r.leavers.complete = r.leavers.complete || roster.Complete != nil && *roster.Complete
 		rosters[roster.Conversation] = roster
 		if users += len(roster.Named); len(rosters) < lookupRosters && users < lookupUsers {
 			return nil
@@ -87,7 +83,7 @@ func (r *historyRun) compareRosters(ctx context.Context, rosters map[wire.Conver
 			if roster == nil {
 				return errors.New("the node has listed the members of another conversation")
 			}
-			if r.comparePage(roster, &page); roster.Complete && len(page.Next) > 0 {
+			if r.comparePage(roster, &page); mayBeComplete(roster) && len(page.Next) > 0 {
 				cursors = append(cursors, loader.MemberCursor{Conversation: page.Conversation, From: page.Next})
 			}
 		}
@@ -111,23 +107,39 @@ func (r *historyRun) listMembers(ctx context.Context, cursors []loader.MemberCur
 	return answer.Members, nil
 }
 
+// mayBeComplete reports whether a member whom the roster lacks may have left. Files without the conversation's own
+// record are no full dump.
+func mayBeComplete(roster *plan.Roster) bool {
+	return roster.Described && (roster.Complete == nil || *roster.Complete)
+}
+
 func (r *historyRun) comparePage(roster *plan.Roster, page *state.ImportedMembers) {
 	l := &r.leavers
-	l.older = l.older || page.Newest > int64(r.plan.Newest)
-	if !roster.Complete {
-		if r.tally.report.From != nativeFormat {
-			r.tally.Lost(roster.At, leaversUnknown, 1)
-		}
+	if inPast(page.Newest) {
+		l.newest = max(l.newest, page.Newest)
+	}
+	if !mayBeComplete(roster) {
 		return
 	}
+	list := &l.all
+	if roster.Complete == nil {
+		list = &l.undecided
+	}
 	for _, user := range slices.DeleteFunc(page.Members, func(user wire.UserID) bool { return roster.Named[user] }) {
-		l.all = append(l.all, leaver{membership{roster.Conversation, user}, roster.At})
+		*list = append(*list, leaver{membership{roster.Conversation, user}, roster.At})
 	}
-	for _, user := range page.Removed {
-		if roster.Named[user] {
-			l.removed[membership{roster.Conversation, user}] = true
-		}
+	l.returning = l.returning || slices.ContainsFunc(page.Removed, func(user wire.UserID) bool { return roster.Named[user] })
+}
+
+// refuseUndecided returns an error if a member may have left. They would read the files' new messages.
+func (l *leavers) refuseUndecided() error {
+	if len(l.undecided) == 0 {
+		return nil
 	}
+	first := l.undecided[0]
+	return fmt.Errorf(`%w, because the files lack %s, such as %q in %q (%s): to remove them, set "complete_members" to true or add --member-lists=complete; `+
+		`to keep them, set it to false or add --member-lists=partial`,
+		ErrAmbiguous, plural.Of(len(l.undecided), "imported member", "imported members"), first.user, first.conversation, first.at)
 }
 
 // removeLeavers sends a deleted member record for each leaver. It must run before the new messages are sent.
@@ -136,12 +148,8 @@ func (s *recordSender) removeLeavers(ctx context.Context) error {
 	if len(all) == 0 {
 		return nil
 	}
-	if s.leavers.older || s.tally.report.Invalid.Count > 0 {
-		why := leaversInvalid
-		if s.leavers.older {
-			why = leaversOlder
-		}
-		s.tally.Lost(all[0].at, why, len(all))
+	if s.leavers.invalid {
+		s.tally.Lost(all[0].at, leaversInvalid, len(all))
 		return nil
 	}
 	s.Say("the files no longer list %s", plural.Of(len(all), "imported member", "imported members"))
@@ -163,18 +171,4 @@ func (s *recordSender) removeLeavers(ctx context.Context) error {
 		}
 		return out.flush()
 	})
-}
-
-// skipsLeaver reports whether a record is left out because it is about a member whom newer files have removed. The
-// shard cannot tell that if the record has no join time.
-func (s *recordSender) skipsLeaver(e *plan.Entry) bool {
-	if !s.leavers.older || !s.leavers.removed[membership{wire.ConversationID(e.Root), e.Member()}] {
-		return false
-	}
-	if e.Type == format.TypeOf(&format.Member{}) {
-		s.tally.Lost(s.plan.Position(e), leaverReturns, 1)
-	}
-	s.tally.parts[e.Type].countOutcome(loader.OutcomeKept)
-	s.skipped++
-	return true
 }

@@ -39,9 +39,6 @@ func (s *recordSender) sendStage(ctx context.Context, stage int) error {
 	return s.inLanes(ctx, maxRecords, s.sendBatch, func(out *lanes) error {
 		c := newChunk(loader.Records)
 		err := s.plan.Each(stage, func(e *plan.Entry) error {
-			if s.skipsLeaver(e) {
-				return nil
-			}
 			at := s.plan.Position(e)
 			i := item{text: bytes.Clone(e.Line), key: e.Root, file: at.File, number: at.Line, part: s.tally.parts[e.Type]}
 			if e.HasFiles {
@@ -128,6 +125,7 @@ func (s *recordSender) count(b *batch, a *loader.Answer) {
 			s.Left(remark)
 		}
 		i.part.countOutcome(outcome)
+		s.observe(i, outcome)
 		s.answered.Add(1)
 		if s.Mode == Take {
 			s.memory.taken(i.of, a.Revision)

@@ -73,7 +73,11 @@ func (t *translator) write(ctx context.Context, name string) error {
 	}
 	return writeWhole(name, func(f io.Writer) error {
 		w := bufio.NewWriter(f)
-		err := writeRecord(w, &format.Header{Version: format.Version, Source: t.tally.report.From, Counted: true})
+		header := &format.Header{Version: format.Version, Source: t.tally.report.From, Time: t.plan.LastRead, Counted: true}
+		if len(t.plan.Apps) > 0 {
+			header.App = string(t.plan.Apps[0])
+		}
+		err := writeRecord(w, header)
 		if err == nil {
 			err = t.plan.All(func(e *plan.Entry) error { return t.writeEntry(ctx, w, e) })
 		}

@@ -232,6 +232,9 @@ func usersIn(r format.Record) (users []wire.UserID) {
 
 // emit adds a record to the export.
 func (x *exporter) emit(order []byte, r format.Record) error {
+	if c, ok := r.(*format.Conversation); ok && slices.Contains([]string{format.KindGroup, format.KindTemporary, format.KindAccount}, c.Kind) {
+		c.CompleteMembers = new(x.earlier == nil) // an export of changes has only the members who have changed
+	}
 	line, err := format.Append(nil, r)
 	if err != nil {
 		return err
@@ -252,7 +255,7 @@ func (x *exporter) write(ctx context.Context, w io.Writer) error {
 		}
 		return err
 	}
-	if err := writeRecord(&format.Header{Version: format.Version, Source: "quorate", Time: x.header.Time, Counted: true}); err != nil {
+	if err := writeRecord(&format.Header{Version: format.Version, Source: "quorate", App: string(x.header.App), Time: x.header.Time, Counted: true}); err != nil {
 		return err
 	}
 	var end format.End

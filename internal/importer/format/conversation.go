@@ -47,13 +47,11 @@ type Conversation struct {
 	Muted             bool        `json:"muted,omitempty"`                           // Only the owner and managers may speak.
 	Trimmed           uint64      `json:"trimmed,omitempty"`                         // How many of its oldest messages no longer exist. Sequence numbers continue after them.
 	LastMessage       Time        `json:"last_message,omitempty"`                    // When its last message was sent, if that message no longer exists.
-	// The files have a `member` record for every member. The import then removes the members whom an earlier import has
-	// stored and the files lack. It has no effect on direct chats, private chats, topics and rooms. Members whom an undo has
-	// restored stay, and so do all members if `--skip-invalid` skips a record. Older files remove nobody, and bring back
-	// nobody whom newer ones have removed. Files count as older if one of their conversations has an imported message,
-	// change or member that is later than every time in them. If two exports do not differ in those times, the one that is
-	// imported last counts.
-	CompleteMembers bool `json:"complete_members,omitempty"`
+	// Whether the files have a `member` record for every member. If so, the import removes the members whom an earlier import
+	// has stored and the files lack. If not, they stay. Without the key, such a member makes the import fail. It has no
+	// effect on direct chats, private chats, topics and rooms. Members whom an undo has restored stay, and so do all members
+	// if `--skip-invalid` skips a record.
+	CompleteMembers *bool `json:"complete_members,omitempty"`
 	Deletion
 }
 

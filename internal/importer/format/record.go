@@ -86,8 +86,11 @@ func (d *Deletion) markDeleted() { d.Deleted = true }
 type Header struct {
 	Version int    `json:"version" history:"required"` // The version of the format: 1.
 	Source  string `json:"source,omitempty"`           // Where the data comes from, for reports.
-	Time    Time   `json:"time,omitempty"`             // When the data was read from the source.
-	Counted bool   `json:"counted,omitempty"`          // The file closes with an `end` record, and is refused without it.
+	// The app that was exported. The import refuses the file for any other, unless the command names its target.
+	App string `json:"app,omitempty"`
+	// When the data was read from the source. The import refuses files that would undo newer ones.
+	Time    Time `json:"time,omitempty"`
+	Counted bool `json:"counted,omitempty"` // The file closes with an `end` record, and is refused without it.
 }
 
 func (h *Header) check() error {

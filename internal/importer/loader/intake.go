@@ -90,6 +90,8 @@ type Batch struct {
 	// AppendOlder appends messages of [Records] that are older than the last message of their conversation. Without it
 	// they are refused.
 	AppendOlder bool `json:"appendOlder,omitempty"`
+	// Dump is what OpWatermark adds to the app's [Dumps], for [Records].
+	Dump *Dump `json:"dump,omitempty"`
 }
 
 // UsesSettings reports whether the app's settings decide what the batch stores: the URLs of files,
@@ -183,6 +185,8 @@ type Answer struct {
 	RecordsApp wire.AppID `json:"recordsApp,omitempty"`
 	// Members answers [MemberCursor] items. It has no page for a conversation without an imported member list.
 	Members []state.ImportedMembers `json:"members,omitempty"`
+	// Dumps answers OpWatermark for [Records].
+	Dumps Dumps `json:"dumps,omitzero"`
 }
 
 // Revision grows when nodes import more of a line than before, so that such lines are sent again.
@@ -227,12 +231,8 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if ctx = data.Importing(ctx); b.Part == Indexes {
 		return t.indexes(ctx, b)
 	}
-	if b.Part == Records && b.Op == "" {
-		t.records(ctx, b)
-		return &t.answer, nil
-	}
-	if b.Part == Records && b.Op == OpList {
-		return &t.answer, t.listMembers(ctx, b)
+	if b.Part == Records {
+		return &t.answer, t.takeRecords(ctx, b)
 	}
 	if b.Op == OpFileURLs {
 		return &t.answer, (&objects{t, host.Objects()}).fileURLs(ctx, b)

@@ -21,7 +21,8 @@ const (
 	// OpAdopt records the items as imported by an earlier release that kept no record of them. It changes nothing
 	// that users can see.
 	OpAdopt Op = "adopt"
-	// OpWatermark advances the part's [Watermark] to the batch's origin. With Batch.Compare it only reads.
+	// OpWatermark advances the part's [Watermark] to the batch's origin. With Batch.Compare it only reads. For
+	// [Records], see Batch.Dump.
 	OpWatermark Op = "watermark"
 	// OpGuarded imports the items within the limit of Batch.Keep, and reports what they overwrite. It is a separate
 	// operation so that an older node refuses the batch instead of ignoring the limit.

@@ -51,6 +51,21 @@ func fail(err error, lines ...*recordLine) {
 	}
 }
 
+// takeRecords handles any batch of [Records].
+func (t *taking) takeRecords(ctx context.Context, b *Batch) error {
+	switch b.Op { //nolint:exhaustive // the others are for LeanCloud's parts
+	case "":
+		t.records(ctx, b)
+		return nil
+	case OpList:
+		return t.listMembers(ctx, b)
+	case OpWatermark:
+		return t.dumps(ctx, b)
+	default:
+		return fmt.Errorf("%w: the part %q has no operation %q", ErrBatch, b.Part, b.Op)
+	}
+}
+
 // records imports or compares a batch of [Records]. The lines of one root are imported in their order, and different
 // roots concurrently. Topics and private chats wait for the others, because their parents may be among those.
 func (t *taking) records(ctx context.Context, b *Batch) {

@@ -60,6 +60,11 @@ func (t *taking) watermark(ctx context.Context, b *Batch) (Watermark, error) {
 func updateMark[T any](ctx context.Context, t *taking, name string, update func(T) (T, bool)) (T, error) {
 	sum := sha256.Sum256([]byte(name))
 	store, at := t.host.Objects(), data.Place{App: t.app, Class: WatermarkClass, ID: hex.EncodeToString(sum[:16])}
+	return updateSecret(ctx, store, at, update)
+}
+
+// updateSecret is [updateMark] for an object of any class.
+func updateSecret[T any](ctx context.Context, store data.Store, at data.Place, update func(T) (T, bool)) (T, error) {
 	for {
 		var stored T
 		s := &data.Save{Place: at, By: data.Asker{Node: true}, Mode: data.Create}

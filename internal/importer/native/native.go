@@ -217,6 +217,7 @@ func (f *file) line(line []byte, last bool) error {
 			f.sink.Invalid(f.at, errNoEnd)
 		}
 		f.records, f.counted = 0, r.Counted
+		return f.sink.Record(f.at, record)
 	case *format.End:
 		if r.Records != f.records {
 			f.sink.Invalid(f.at, fmt.Errorf("the end record counts %d records, but the file has %d: if you have edited it, correct the count", r.Records, f.records))

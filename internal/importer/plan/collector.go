@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/reader"
 	"github.com/quorate/quorate/internal/importer/spool"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
 
@@ -28,6 +29,7 @@ type collector struct {
 
 	source   *Source
 	numbers  map[string]int  // the source's files with records: their positions in [Plan.files]
+	exported map[string]bool // the source's files that a cluster has written
 	attached map[uint64]bool // hashes of the source's files that are attachments
 	ignored  [][2]string     // file and reason
 
@@ -69,7 +71,7 @@ func (c *collector) collect(ctx context.Context, sources []Source) error {
 }
 
 func (c *collector) read(ctx context.Context, s *Source) error {
-	c.source, c.numbers, c.attached, c.ignored = s, map[string]int{}, map[uint64]bool{}, nil
+	c.source, c.numbers, c.exported, c.attached, c.ignored = s, map[string]int{}, map[string]bool{}, map[uint64]bool{}, nil
 	if err := s.Reader.Read(ctx, s.Files, c); err != nil {
 		if s.Prefix != "" {
 			err = fmt.Errorf("%s: %w", s.Prefix, err)
@@ -111,12 +113,19 @@ func (c *collector) Ignored(file, reason string) {
 // Record implements [reader.Sink].
 func (c *collector) Record(at reader.Position, r format.Record) error {
 	if r.Root() == (format.Root{}) && format.Check(r) == nil {
+		if h, ok := r.(*format.Header); ok {
+			c.plan.noteHeader(h)
+			c.exported[at.File] = h.Source == exportSource
+		}
 		return nil // a header or an end record
 	}
 	number, ok := c.numbers[at.File]
 	if !ok {
 		number, c.numbers[at.File] = len(c.plan.files), len(c.plan.files)
 		c.plan.files = append(c.plan.files, file{c.inSource(at).File, c.source})
+	}
+	if conversation, ok := r.(*format.Conversation); ok && !c.exported[at.File] {
+		openOnPurpose(conversation)
 	}
 	from := origin{number, at.Line}
 	c.count++
@@ -135,6 +144,19 @@ func (c *collector) Record(at reader.Position, r format.Record) error {
 	}
 	c.value = bin.AppendUvarint(bin.AppendVarint(bin.AppendUvarint(c.value[:0], uint64(from.file)), from.line), c.count)
 	return c.waiting.Add(append(c.value, c.line...))
+}
+
+// exportSource is the source in the header of an app's export.
+const exportSource = "quorate"
+
+// openOnPurpose keeps a plain group open if its record says so. Stored with nothing but that rule, it would look like a
+// group for which nobody has chosen one, which nodes close. Stating a feature, even at its default, gives it a policy of
+// its own. In an export, such a record is a group for which nobody has chosen, and stays one.
+func openOnPurpose(c *format.Conversation) {
+	plain := cmp.Or(c.Kind, format.KindGroup) == format.KindGroup && c.Preset == "" && c.Rules == ""
+	if p := c.Policy; plain && p != nil && p.Join == "anyone" && p.Past == nil {
+		p.Past = new(true)
+	}
 }
 
 func (c *collector) invalid(from origin, r format.Record, cause error) {
@@ -212,7 +234,9 @@ func (c *collector) encode(from origin, r format.Record) bool {
 
 // sort maps a record's ids, and adds it to the sort.
 func (c *collector) sort(from origin, order uint64, r format.Record) error {
+	var unmapped wire.ConversationID
 	if c.ids != nil {
+		unmapped = c.ids.unmappedDeletion(r)
 		c.ids.apply(r)
 	}
 	if !c.encode(from, r) {
@@ -221,7 +245,7 @@ func (c *collector) sort(from origin, order uint64, r format.Record) error {
 	c.plan.note(r)
 	e := &c.entry
 	e.describe(r)
-	e.Line, e.origin = c.line, from
+	e.Line, e.origin, e.unmapped = c.line, from, unmapped
 	c.key = e.appendSortKey(c.key[:0], recordSection)
 	if m, ok := r.(*format.Message); ok {
 		e.key = c.plan.hash(string(m.ID))

@@ -68,6 +68,31 @@ func (m *IDMap) checkDeletion(id wire.ConversationID) error {
 	return nil
 }
 
+// unmappedDeletion returns the conversation that a deletion names, if only the cluster can confirm its id. An earlier
+// import may have derived another id, and have written that to a map that this one lacks. A deletion inside a
+// conversation needs no check, because its shard refuses it if the conversation is missing.
+func (m *IDMap) unmappedDeletion(record format.Record) wire.ConversationID {
+	var id wire.ConversationID
+	switch r := record.(type) {
+	case *format.Conversation:
+		if slices.Contains([]string{"", format.KindDirect, format.KindTopic, format.KindPrivateChat}, r.Kind) {
+			id = r.ID
+		}
+	case *format.ChatEntry:
+		id = r.Conversation
+	case *format.ConversationBlock:
+		id = r.Conversation
+	}
+	if id == "" || !record.IsDeleted() || m.complete || state.IsPair(id) {
+		return ""
+	}
+	known, final := m.declared[id] != "" || m.saved[id] != "", m.conversation(id)
+	if known && final != hashedConversation(id) { // a hash is also what an invalid id gets without any record
+		return ""
+	}
+	return final
+}
+
 func (m *IDMap) independentID(c *format.Conversation) wire.ConversationID {
 	mapped := format.Conversation{ID: c.ID, Kind: c.Kind}
 	for _, user := range c.Users {

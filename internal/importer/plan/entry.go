@@ -21,6 +21,8 @@ type Entry struct {
 	origin  origin
 	key     uint64 // the hash of [format.Key], or of a message's id
 	deleted bool
+	// unmapped is a conversation that must be in the cluster, or have been: see [IDMap.unmappedDeletion].
+	unmapped wire.ConversationID
 
 	isMessage bool
 	hasSeq    bool
@@ -117,7 +119,7 @@ func (e *Entry) append(b []byte) []byte {
 	}
 	b = bin.AppendVarint(bin.AppendUvarint(b, uint64(e.origin.file)), e.origin.line)
 	b = bin.AppendVarint(binary.BigEndian.AppendUint64(b, e.key), int64(e.time))
-	b = bin.AppendString(bin.AppendString(b, e.Root), e.actor)
+	b = bin.AppendString(bin.AppendString(bin.AppendString(b, e.Root), e.actor), e.unmapped)
 	b = bin.AppendUvarint(b, uint64(len(e.refers)))
 	for _, id := range e.refers {
 		b = bin.AppendString(b, id)
@@ -136,7 +138,7 @@ func (e *Entry) decode(encoded []byte) error {
 	if root := r.Bytes(); string(root) != e.Root {
 		e.Root = string(root)
 	}
-	e.actor, e.refers = wire.UserID(r.String()), e.refers[:0]
+	e.actor, e.unmapped, e.refers = wire.UserID(r.String()), wire.ConversationID(r.String()), e.refers[:0]
 	for range r.Count(format.MaxLine) {
 		e.refers = append(e.refers, wire.MessageID(r.String()))
 	}

@@ -63,6 +63,9 @@ type IDMap struct {
 	app  wire.AppID
 	path string
 
+	inFile   int  // how many conversations the file has
+	complete bool // see [IDMap.Expect]
+
 	saved      map[wire.ConversationID]wire.ConversationID // from the file
 	declared   map[wire.ConversationID]wire.ConversationID // from this import's records
 	dependents map[wire.ConversationID]dependent           // declared, but their parent may not be yet
@@ -116,6 +119,7 @@ func (m *IDMap) read(r io.Reader) error {
 	if err := lines.Err(); err != nil {
 		return fmt.Errorf("read the id map %s: %w", m.path, err)
 	}
+	m.inFile = len(m.saved)
 	for _, final := range m.saved {
 		if state.IsPair(final) {
 			m.sources[final]++
@@ -123,6 +127,13 @@ func (m *IDMap) read(r io.Reader) error {
 	}
 	return nil
 }
+
+// Expect says how many conversations earlier imports have added to their maps. If the file has as many, it is their map,
+// and an id that it lacks was never changed. An empty map proves nothing, because not every import has been counted.
+func (m *IDMap) Expect(conversations int) { m.complete = m.inFile > 0 && m.inFile >= conversations }
+
+// AddedConversations returns how many conversations the file does not have yet.
+func (m *IDMap) AddedConversations() int { return len(m.saved) - m.inFile }
 
 // Save adds the new mappings to the file, atomically. It does nothing if there are none.
 func (m *IDMap) Save() error {

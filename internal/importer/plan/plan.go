@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/reader"
 	"github.com/quorate/quorate/internal/importer/spool"
+	"github.com/quorate/quorate/wire"
 )
 
 // Stages is the number of stages: users, conversations, and conversations that belong to another one. A stage must be
@@ -74,8 +75,12 @@ type Plan struct {
 	Records int64
 	// Newest is the latest time at which the records show that something happened. The files were made after it.
 	Newest format.Time
-	// HasCompleteMembers says that some conversation has [format.Conversation.CompleteMembers].
-	HasCompleteMembers bool
+	// FirstRead and LastRead are the earliest and the latest time in a header, or 0.
+	FirstRead, LastRead format.Time
+	// Apps has the apps that headers name.
+	Apps []wire.AppID
+	// Deletes says which of [format.Types] have a deleted or a blank record.
+	Deletes map[int]bool
 
 	observer Observer
 	seed     maphash.Seed
@@ -95,7 +100,7 @@ type file struct {
 
 // Build reads the sources. Invalid records go to the observer, and are not an error. The caller must close the plan.
 func Build(ctx context.Context, sources []Source, o Options) (*Plan, error) {
-	p := &Plan{observer: o.Observer, seed: maphash.MakeSeed(), entries: &spool.File{}, digest: xxhash.New()}
+	p := &Plan{Deletes: map[int]bool{}, observer: o.Observer, seed: maphash.MakeSeed(), entries: &spool.File{}, digest: xxhash.New()}
 	c := newCollector(p, o)
 	defer c.close()
 	err := c.collect(ctx, sources)

@@ -63,10 +63,15 @@ func (p *Plan) remove(missing func(Reference) bool) error {
 	p.entries, p.ends, p.Records = &spool.File{}, [Stages]int64{}, 0
 	p.digest.Reset()
 	return old.All(func(e *Entry) error {
+		at, name, conversation := p.Position(e), format.Types[e.Type].Name, wire.ConversationID(e.Root)
+		if e.unmapped != "" && missing(Reference{Conversation: e.unmapped}) {
+			p.observer.Invalid(at, e.Type, fmt.Errorf("%s: the deletion finds no conversation %q, but a direct chat or a topic may have been imported under "+
+				`another id: name the id map of that import with --id-map, or add "kind" if it is a group`, name, e.unmapped))
+			return nil
+		}
 		if e.stage == userStage || e.deleted {
 			return p.add(e)
 		}
-		at, name, conversation := p.Position(e), format.Types[e.Type].Name, wire.ConversationID(e.Root)
 		if missing(Reference{Conversation: conversation}) {
 			p.observer.Invalid(at, e.Type, fmt.Errorf("%s: the conversation %q is neither in the files nor in the cluster: "+
 				"add its record, or name the id map of the earlier import with --id-map", name, conversation))

@@ -1,6 +1,9 @@
 package plan
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/reader"
 	"github.com/quorate/quorate/shard/state"
@@ -11,8 +14,9 @@ import (
 type Roster struct {
 	Conversation wire.ConversationID
 	At           reader.Position      // of its first record
-	Complete     bool                 // see [format.Conversation.CompleteMembers]
-	Named        map[wire.UserID]bool // if it is complete: the users with a member record, even a deleted one
+	Described    bool                 // the files have its own record
+	Complete     *bool                // see [format.Conversation.CompleteMembers]
+	Named        map[wire.UserID]bool // if it is described: the users with a member record, even a deleted one
 }
 
 // Rosters visits the conversations that may have a member list, and that the files do not delete.
@@ -36,7 +40,7 @@ func (p *Plan) Rosters(visit func(*Roster) error) error {
 				current = &Roster{Conversation: id, At: p.Position(e), Named: map[wire.UserID]bool{}}
 			}
 		}
-		if current != nil && (e.Type == conversation || e.Type == member && current.Complete) {
+		if current != nil && (e.Type == conversation || e.Type == member && current.Described) {
 			return current.add(e.Line)
 		}
 		return nil
@@ -51,28 +55,53 @@ func (r *Roster) add(line []byte) error {
 	record, err := format.Parse(line)
 	switch record := record.(type) {
 	case *format.Conversation:
-		r.Complete = record.CompleteMembers
+		r.Described, r.Complete = true, record.CompleteMembers
 	case *format.Member:
 		r.Named[record.User] = true
 	}
 	return err
 }
 
-// Member returns the user whose membership, read position or chat settings the entry stores, or "".
-func (e *Entry) Member() wire.UserID {
-	switch format.Types[e.Type].Name {
-	case "member", "read", "chat":
-		return e.actor
-	default:
-		return ""
+// noteHeader maintains [Plan.FirstRead], [Plan.LastRead] and [Plan.Apps].
+func (p *Plan) noteHeader(h *format.Header) {
+	if h.Time != 0 {
+		p.FirstRead, p.LastRead = min(cmp.Or(p.FirstRead, h.Time), h.Time), max(p.LastRead, h.Time)
+	}
+	if app := wire.AppID(h.App); app != "" && !slices.Contains(p.Apps, app) {
+		p.Apps = append(p.Apps, app)
 	}
 }
 
-// note maintains [Plan.Newest] and [Plan.HasCompleteMembers].
+// mayBeBlank reports whether a record of settings may empty all of them, which leaves what a deletion leaves.
+func mayBeBlank(record format.Record) bool {
+	switch r := record.(type) {
+	case *format.User:
+		return r.Name == "" && r.Avatar == ""
+	case *format.ChatEntry:
+		return !r.Pinned && r.Marks == 0
+	case *format.Chat:
+		return !r.Archived && cmp.Or(r.Notify, "all") == "all"
+	default:
+		return false
+	}
+}
+
+// note maintains [Plan.Newest] and [Plan.Deletes].
 func (p *Plan) note(record format.Record) {
+	if record.IsDeleted() || mayBeBlank(record) {
+		p.Deletes[format.TypeOf(record)] = true
+	}
 	switch r := record.(type) {
 	case *format.Conversation:
-		p.Newest, p.HasCompleteMembers = max(p.Newest, r.Created, r.Updated), p.HasCompleteMembers || r.CompleteMembers
+		p.Newest = max(p.Newest, r.Created, r.Updated)
+	case *format.Reaction:
+		p.Newest = max(p.Newest, r.Time)
+	case *format.Ban:
+		p.Newest = max(p.Newest, r.Time)
+	case *format.Friend:
+		p.Newest = max(p.Newest, r.Since)
+	case *format.Device:
+		p.Newest = max(p.Newest, r.Updated)
 	case *format.Message:
 		p.Newest = max(p.Newest, r.Time, r.Edited)
 	case *format.Member:

@@ -209,7 +209,9 @@ func (o *Output) sendChat(c *Chat) {
 		o.LostIf(c.Name != "", c.At, "the names of direct chats are not imported")
 		record.Policy, record.Name, record.Creator = nil, "", ""
 	case "":
-		record.CompleteMembers = !o.invalid && c.hasAllMembers()
+		if !o.invalid && c.hasAllMembers() {
+			record.CompleteMembers = new(true)
+		}
 		o.LostIf(c.Distinct && members == 2, c.At, "chats of two users that cannot be their direct chat become private groups")
 		if members > smallGroup {
 			c.Policy.MemberLimit = largeGroup

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/importer/loader"
 	"github.com/quorate/quorate/node/internal/admin/export"
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/joinrule"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/wire"
 )
@@ -54,6 +55,9 @@ func (h *AppExport) page(rw http.ResponseWriter, r *http.Request) {
 	default:
 		if err = export.HistoryPage(ctx, h.queries, &q, &page); page.Next == "" && q.Conversation == "" {
 			page.Next = export.DevicesCursor
+		}
+		if err == nil && joinrule.MayClose(h.table(), page.App) {
+			page.Lines, err = export.CloseUnruledGroups(page.Lines)
 		}
 	}
 	if err != nil && wire.CodeOf(err) == wire.CodeInvalid {

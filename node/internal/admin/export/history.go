@@ -94,3 +94,33 @@ func HistoryPage(ctx context.Context, shards query.Client, r *loader.ExportReque
 	page.Lines, page.Next = lines.String(), base64.RawURLEncoding.EncodeToString(q.Cursor)
 	return nil
 }
+
+// CloseUnruledGroups rewrites the native groups that are stored as open although nobody has chosen that, so that the
+// export says what nodes enforce: see package joinrule. The shard cannot, because the app's settings decide.
+func CloseUnruledGroups(lines string) (string, error) {
+	var out strings.Builder
+	for line := range strings.Lines(lines) {
+		if !strings.HasPrefix(line, `{"type":"conversation",`) {
+			out.WriteString(line)
+			continue
+		}
+		r, err := format.Parse([]byte(line))
+		if err != nil {
+			return "", err
+		}
+		if c, ok := r.(*format.Conversation); ok && isUnruled(c) {
+			c.Policy.Join = "invited"
+		}
+		encoded, err := format.Append(nil, r)
+		if err != nil {
+			return "", err
+		}
+		out.Write(append(encoded, '\n'))
+	}
+	return out.String(), nil
+}
+
+// isUnruled recognises such a group by its record, which has features only if the group has a policy of its own.
+func isUnruled(c *format.Conversation) bool {
+	return c.Kind == format.KindGroup && c.Rules == "" && c.Policy != nil && c.Policy.Join == "anyone" && (c.Unique || c.Policy.Past == nil)
+}
