@@ -26,8 +26,11 @@ func (d Dialect) check(c *checks) {
 
 // dialLean signs a user in with the LeanMessage protocol. The index i selects the server, round-robin.
 func (t Target) dialLean(ctx context.Context, i int, user wire.UserID, onMessage func(*leanpb.DirectCommand)) (*lean.Conn, error) {
+	if t.MasterKey == "" {
+		return nil, errors.New("a LeanMessage login must be signed: give the app's master key")
+	}
 	return lean.Dial(ctx, lean.Options{
-		Server: t.Servers[i%len(t.Servers)], App: string(t.App), User: string(user), TLS: t.TLS, Heard: onMessage,
+		Server: t.Servers[i%len(t.Servers)], App: string(t.App), User: string(user), TLS: t.TLS, MasterKey: t.MasterKey, Heard: onMessage,
 	})
 }
 

@@ -105,7 +105,11 @@ func (c *Client) Create(ctx context.Context, n NewConversation) (*Info, error) {
 	const op = "conversation.create"
 	if n.ID == "" && !n.Unique {
 		// Chosen here, so that asking again makes no second one.
-		n.ID = wire.NewConversationID(c.link.opts.Wall().Unix(), rand.Uint64())
+		seconds := c.link.opts.Wall().Unix()
+		if n.Kind == System { // an id that starts with the time marks a service of LeanCloud's API
+			seconds = rand.Int64N(1 << 30)
+		}
+		n.ID = wire.NewConversationID(seconds, rand.Uint64())
 	}
 	if err := n.Policy.check(op); err != nil {
 		return nil, err

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// TestExposure: what a stranger and the app key find of native conversations through the
-// LeanMessage dialect. Members and the master key find all of them.
+// TestExposure: what a signed-in stranger finds of native conversations through the LeanMessage
+// dialect. Members and the master key find all of them, and the app key none.
 func TestExposure(t *testing.T) {
 	play(t, func(s *stage) {
 		s.settings(`{"leanmessage.rest.open":"on","leanmessage.rate.other":"0"}`)
@@ -54,7 +54,7 @@ func TestExposure(t *testing.T) {
 			path := "GET /1.1/classes/_Conversation?count=1&where=" + url.QueryEscape(where)
 			s.rest(s.nodes[0], path, "", &key, "X-LC-Key", testKey)
 			s.rest(s.nodes[0], path, "", &master)
-			if got := describe(eve.find(query)); got != want || describe(key.Results) != want || key.Count != len(key.Results) {
+			if got := describe(eve.find(query)); got != want || describe(key.Results) != "[dialect[ann bob]]" || key.Count != len(key.Results) {
 				t.Errorf("%s: a stranger finds %s, the app key %s and counts %d, want %s", where, got, describe(key.Results), key.Count, want)
 			}
 			if got := bob.find(query); len(got) != 7 || describe(got) != describe(master.Results) {
@@ -73,8 +73,6 @@ func TestExposure(t *testing.T) {
 		join := func(id string) int {
 			return s.rest(s.nodes[0], "POST /1.2/rtm/conversations/"+id+"/members", `{"client_ids":["eve"]}`, nil, "X-LC-Key", testKey)
 		}
-		s.says("404 200", join("work"), join("plain"))
-		s.settings(`{"key.public":"on"}`)
-		s.says("404 403 200", join("work"), join("public"), join("dialect"))
+		s.says("404 404 404 200", join("work"), join("plain"), join("public"), join("dialect"))
 	})
 }

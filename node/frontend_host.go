@@ -133,7 +133,11 @@ func (h frontendHost) QueuesEvents(app wire.AppID, hook hooks.Hook) bool {
 func (h frontendHost) Link(ctx context.Context, l leanmessage.Link) error {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
-	return classes.NewDevices(h.Objects()).Link(ctx, data.Place{App: l.App, ID: string(l.User)}, l.Device, !l.Out)
+	devices, user := classes.NewDevices(h.Objects()), data.Place{App: l.App, ID: string(l.User)}
+	if l.Signed {
+		return devices.LinkSigned(ctx, user, l.Device)
+	}
+	return devices.Link(ctx, user, l.Device, !l.Out)
 }
 
 // OnlineFor implements [leanmessage.Host]. It returns each of the given users who is online and allows reader to see

@@ -11,6 +11,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
@@ -192,6 +193,9 @@ func (u *leanUser) open(change ...func(*leanpb.SessionCommand)) *leanpb.GenericC
 	for _, f := range change {
 		f(m)
 	}
+	if m.S == nil && m.St == nil {
+		signLeanLogin(u.name, m)
+	}
 	opened := u.ask(&leanpb.GenericCommand{
 		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_open.Enum(), AppId: new(testApp), PeerId: new(u.name), SessionMessage: m,
 	})
@@ -200,6 +204,15 @@ func (u *leanUser) open(change ...func(*leanpb.SessionCommand)) *leanpb.GenericC
 	}
 	return opened
 }
+
+// signLeanLogin signs a login, as the app's back end does.
+func signLeanLogin(user string, m *leanpb.SessionCommand) {
+	now := time.Now().UnixMilli()
+	m.S, m.T, m.N = new(leansign.Sign(testMaster, leansign.Action{Verb: leansign.Login, App: testApp, Client: user}, now, "nonce")), &now, new("nonce")
+}
+
+// unsigned makes [leanUser.open] leave out the signature.
+func unsigned(m *leanpb.SessionCommand) { m.S = new("") }
 
 // leave ends the connection, and waits until the server has seen it.
 func (u *leanUser) leave() {

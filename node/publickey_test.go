@@ -115,7 +115,7 @@ func TestSigningKeyWaitsForAllNodes(t *testing.T) {
 // Whoever signed in while no signature was needed must not stay in by renewing the session token.
 func TestUnsignedSessionTokenEndsWithSignedLogins(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
-		st := c.lean("tom", c.nodes[0], transport.LeanProtobuf3).open().GetSessionMessage().GetSt()
+		st := c.lean("tom", c.nodes[0], transport.LeanProtobuf3).open(unsigned).GetSessionMessage().GetSt()
 		c.settings(`{"leanmessage.sign.login":"on"}`)
 		if code := c.tryOpen("tom", c.nodes[1], returning(st)).GetErrorMessage().GetCode(); code != leanmessage.CodeSessionTokenExpired {
 			t.Errorf("the token gets %d, want %d", code, leanmessage.CodeSessionTokenExpired)

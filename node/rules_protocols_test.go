@@ -162,6 +162,8 @@ func (s *ruleScene) openLean() (refusal string) {
 	open := &leanpb.SessionCommand{Ua: new("test/1"), ConfigBitmap: proto.Int64(0xbb)}
 	if s.leanToken != "" {
 		returning(s.leanToken)(open)
+	} else {
+		signLeanLogin(s.names["cal"], open)
 	}
 	s.realtime = s.lean(s.names["cal"], s.nodes[0], transport.LeanProtobuf3)
 	reply := s.realtime.ask(&leanpb.GenericCommand{

@@ -14,6 +14,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -38,6 +39,8 @@ type Options struct {
 	App    string
 	User   string
 	TLS    *tls.Config
+	// MasterKey signs the login. Without it, the session reaches no conversation of the native protocol.
+	MasterKey string
 	// Heard is called for each pushed message. It runs on the reading goroutine and must not block. It may be nil.
 	Heard func(*leanpb.DirectCommand)
 }
@@ -118,12 +121,16 @@ func (c *Conn) open(ctx context.Context) error {
 		err   error
 	}
 	answers := make(chan outcome, 1)
+	now := time.Now().UnixMilli()
+	login := &leanpb.SessionCommand{
+		Ua: new("quorate-bench/1"), R: new(false), DeviceId: new(c.opts.User), ConfigBitmap: proto.Int64(configBitmap), LastPatchTime: &now,
+	}
+	if c.opts.MasterKey != "" {
+		action := leansign.Action{Verb: leansign.Login, App: c.opts.App, Client: c.opts.User}
+		login.S, login.T, login.N = new(leansign.Sign(c.opts.MasterKey, action, now, "bench")), &now, new("bench")
+	}
 	c.request(&leanpb.GenericCommand{
-		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_open.Enum(), AppId: &c.opts.App, PeerId: &c.opts.User,
-		SessionMessage: &leanpb.SessionCommand{
-			Ua: new("quorate-bench/1"), R: new(false), DeviceId: new(c.opts.User), ConfigBitmap: proto.Int64(configBitmap),
-			LastPatchTime: new(time.Now().UnixMilli()),
-		},
+		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_open.Enum(), AppId: &c.opts.App, PeerId: &c.opts.User, SessionMessage: login,
 	}, func(reply *leanpb.GenericCommand, err error) { answers <- outcome{reply, err} })
 	select {
 	case o := <-answers:

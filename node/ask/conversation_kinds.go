@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -26,6 +27,7 @@ type Kind struct {
 	Members      uint32              `json:"members,omitempty"`
 	Role         state.Role          `json:"role,omitempty"`     // the caller's role; RoleNone: not a member
 	Exposure     state.Exposure      `json:"exposure,omitempty"` // how much of the conversation non-members may see
+	Native       bool                `json:"native,omitempty"`   // see [leandoc.IsNative]
 }
 
 func (q *Kinds) answer(e executor, a *Answer) error {
@@ -42,6 +44,7 @@ func (q *Kinds) answer(e executor, a *Answer) error {
 			return err
 		}
 		k := Kind{Conversation: id, Preset: c.Policy.Preset, Created: c.Created, Expires: c.Expires, Members: c.MemberCount, Exposure: c.Policy.Exposure()}
+		k.Native = leandoc.IsNative(&c)
 		if e.user != "" && c.Policy.Members {
 			m, err := e.st.Member(e.app, id, e.user)
 			if err != nil && refusal(err) == kernel.None {

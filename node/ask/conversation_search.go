@@ -51,6 +51,8 @@ type Find struct {
 	Count     bool                  `json:"count,omitempty"`     // include the total number of matches
 	After     json.RawMessage       `json:"after,omitempty"`     // return only matches after this cursor: see [where.Order.Edge]
 	Stranger  bool                  `json:"stranger,omitempty"`  // restrict the app's search to what a non-member may see
+
+	LeanCloudOnly bool `json:"leancloud_only,omitempty"` // leave out native conversations: see [leandoc.IsNative]
 }
 
 // Matches holds the matching conversations in the requested order.

@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )
@@ -8,6 +9,9 @@ import (
 // redact removes the parts of a conversation that the caller may not see. It runs before the search condition is
 // matched, so that a condition cannot reveal them. It reports whether the caller may find the conversation at all.
 func (f *finder) redact(c *state.ConversationDetail) (visible bool, err error) {
+	if f.q.LeanCloudOnly && leandoc.IsNative(&c.Conversation) {
+		return false, nil
+	}
 	exposure := c.Policy.Exposure()
 	if f.user == "" && !f.q.Stranger || exposure == state.ExposureFull && (f.user == "" || len(c.Quiet) == 0) {
 		return true, nil

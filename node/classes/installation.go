@@ -90,7 +90,7 @@ func (c *Classes) installationSave(ctx context.Context, v *Visit, id string, cha
 // [Devices].
 func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, error) {
 	added, err := addedChannels(ctx, s.Changes)
-	if err != nil {
+	if err := cmp.Or(checkNotNative(s), err); err != nil {
 		return nil, err
 	}
 	saved, err := c.store.Save(ctx, s)
@@ -103,7 +103,11 @@ func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, e
 			return nil, err
 		}
 	}
-	return saved, NewDevices(c.store).noteAdded(ctx, s.App, row, added)
+	devices := NewDevices(c.store)
+	if err = devices.noteAdded(ctx, s.App, row, added); err == nil && s.By.Node {
+		err = devices.verifyAdded(ctx, s.App, row, added)
+	}
+	return saved, err
 }
 
 // requestedRow returns the row id that the request specifies, or "" if it specifies none. A caller without the update
@@ -168,13 +172,21 @@ func (c *Classes) isDeletedDeviceRow(ctx context.Context, at data.Place, columns
 	return errors.Is(err, data.ErrNotFound)
 }
 
-// deleteDuplicateRow deletes the row that holds a conflicting device key, unless that row's id is keepID.
+// deleteDuplicateRow deletes the row that holds a conflicting device key, unless that row's id is keepID. A client
+// cannot displace a native device.
 func (c *Classes) deleteDuplicateRow(ctx context.Context, v *Visit, taken *data.TakenError, keepID string) error {
 	other, err := c.findDevice(ctx, v, []deviceKey{{taken.Column, taken.Value}})
 	if err != nil || other == "" || other == keepID {
 		return err
 	}
-	err = c.store.Delete(ctx, data.Place{App: v.App, Class: InstallationClass, ID: other}, data.Asker{Node: true}, nil)
+	at := data.Place{App: v.App, Class: InstallationClass, ID: other}
+	row, err := c.store.Get(ctx, at, asNode())
+	if err == nil && !v.By.Node && IsNativeDevice(row) {
+		return taken
+	}
+	if err == nil {
+		err = c.store.Delete(ctx, at, asNode(), nil)
+	}
 	if errors.Is(err, data.ErrNotFound) {
 		return nil
 	}

@@ -45,8 +45,8 @@ const (
 	fewChannels = 100
 )
 
-// channelsOf returns the channels of a device.
-func channelsOf(row *data.Object) []string {
+// ChannelsOf returns the channels of a device.
+func ChannelsOf(row *data.Object) []string {
 	var channels []string
 	_ = json.Unmarshal(row.Columns[columnChannels], &channels) // may be absent
 	return slices.DeleteFunc(channels, func(c string) bool { return c == "" || len(c) > wire.MaxIDBytes })
@@ -54,14 +54,14 @@ func channelsOf(row *data.Object) []string {
 
 // Note adds a device to the lists of its channels. Call it after the row is saved.
 func (d Devices) Note(ctx context.Context, app wire.AppID, row *data.Object) error {
-	return d.addToLists(ctx, app, row.ID, channelsOf(row))
+	return d.addToLists(ctx, app, row.ID, ChannelsOf(row))
 }
 
 // noteAdded is like [Devices.Note], for a request that added some channels. If the device has more than fewChannels
 // channels, only the lists of the added channels are updated, because the request's work budget was checked only for
 // the added channels.
 func (d Devices) noteAdded(ctx context.Context, app wire.AppID, row *data.Object, added map[string]bool) error {
-	channels := channelsOf(row)
+	channels := ChannelsOf(row)
 	slices.Sort(channels)
 	if channels = slices.Compact(channels); len(channels) > fewChannels {
 		channels = slices.DeleteFunc(channels, func(channel string) bool { return !added[channel] })
@@ -103,13 +103,14 @@ func addedChannels(ctx context.Context, changes []data.Change) (map[string]bool,
 // deviceList is the decoded index object of a channel.
 type deviceList struct {
 	version            uint64
-	devices            []string
+	devices, verified  []string
 	complete, overflow bool
 }
 
 func deviceListOf(o *data.Object) deviceList {
 	l := deviceList{version: o.Version, complete: o.Columns[columnComplete] != nil, overflow: o.Columns[columnOverflow] != nil}
-	_ = json.Unmarshal(o.Columns[columnDevices], &l.devices) // may be absent
+	_ = json.Unmarshal(o.Columns[columnDevices], &l.devices)   // may be absent
+	_ = json.Unmarshal(o.Columns[columnVerified], &l.verified) // likewise
 	return l
 }
 
@@ -147,7 +148,7 @@ func (d Devices) prune(ctx context.Context, at data.Place, l *deviceList) error 
 	}
 	var kept []string
 	for id, row := range rows {
-		if slices.Contains(channelsOf(row), at.ID) {
+		if slices.Contains(ChannelsOf(row), at.ID) {
 			kept = append(kept, id)
 		}
 	}
@@ -188,7 +189,7 @@ func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[
 	byClient := map[string][]*data.Object{}
 	for client, l := range lists {
 		for _, id := range l.devices {
-			if row := rows[id]; row != nil && slices.Contains(channelsOf(row), client) {
+			if row := rows[id]; row != nil && slices.Contains(ChannelsOf(row), client) {
 				byClient[client] = append(byClient[client], row)
 			}
 		}
@@ -238,7 +239,7 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 			return err
 		}
 		for i := range found.Objects {
-			for _, channel := range channelsOf(&found.Objects[i]) {
+			for _, channel := range ChannelsOf(&found.Objects[i]) {
 				devices[channel] = append(devices[channel], found.Objects[i].ID)
 			}
 		}
@@ -276,33 +277,43 @@ func (d Devices) markComplete(ctx context.Context, at data.Place, l *deviceList,
 }
 
 // Link subscribes a device to a client's push notifications, or unsubscribes it if the parameter `on` is false. The
-// parameter device is a push token or an installation id. A device without a row is ignored.
+// parameter device is a push token or an installation id. A device without a row is ignored, and so is a native one.
 func (d Devices) Link(ctx context.Context, client data.Place, device string, on bool) error {
-	op := jsonop.AddUnique
-	if !on {
-		op = jsonop.Remove
+	_, err := d.link(ctx, client, device, on)
+	return err
+}
+
+// LinkSigned is [Devices.Link] for a client who has proven their identity on the device, which it also verifies.
+func (d Devices) LinkSigned(ctx context.Context, client data.Place, device string) error {
+	row, err := d.link(ctx, client, device, true)
+	if row == nil || err != nil {
+		return err
 	}
-	for _, column := range []string{columnInstallation, columnDeviceToken} {
-		row, err := d.store.Holder(ctx, data.Place{App: client.App, Class: InstallationClass}, column, device, asNode())
-		if errors.Is(err, data.ErrNotFound) {
-			continue
-		}
-		if err != nil {
-			return err
-		}
-		if slices.Contains(channelsOf(row), client.ID) != on {
-			row, err = d.store.Save(ctx, &data.Save{
-				Place: data.Place{App: client.App, Class: InstallationClass, ID: row.ID}, By: asNode(),
-				Changes: []data.Change{{Path: columnChannels, Op: op, Value: jsonStrings([]string{client.ID})}},
-			})
-		}
-		if errors.Is(err, data.ErrNotFound) {
-			return nil
-		}
-		if err != nil || !on {
-			return err
-		}
-		return d.noteAdded(ctx, client.App, row, map[string]bool{client.ID: true})
+	return d.setVerified(ctx, data.Place{App: client.App, Class: ChannelClass, ID: client.ID}, row, func(*deviceList) bool { return true })
+}
+
+// link returns the device's row, or nil if the device is ignored.
+func (d Devices) link(ctx context.Context, client data.Place, device string, on bool) (*data.Object, error) {
+	at := data.Place{App: client.App, Class: InstallationClass}
+	row, err := d.store.Holder(ctx, at, columnInstallation, device, asNode())
+	if errors.Is(err, data.ErrNotFound) {
+		row, err = d.store.Holder(ctx, at, columnDeviceToken, device, asNode())
 	}
-	return nil
+	if err == nil && !IsNativeDevice(row) && slices.Contains(ChannelsOf(row), client.ID) != on {
+		change := data.Change{Path: columnChannels, Op: jsonop.AddUnique, Value: jsonStrings([]string{client.ID})}
+		if at.ID = row.ID; !on {
+			change.Op = jsonop.Remove
+		}
+		row, err = d.store.Save(ctx, &data.Save{Place: at, By: asNode(), Changes: []data.Change{change}})
+	}
+	switch {
+	case errors.Is(err, data.ErrNotFound), err == nil && IsNativeDevice(row):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case on:
+		return row, d.noteAdded(ctx, client.App, row, map[string]bool{client.ID: true})
+	default:
+		return row, d.setVerified(ctx, data.Place{App: client.App, Class: ChannelClass, ID: client.ID}, row, func(*deviceList) bool { return false })
+	}
 }

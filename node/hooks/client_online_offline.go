@@ -2,6 +2,7 @@ package hooks
 
 import (
 	"context"
+	"strings"
 
 	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
@@ -57,7 +58,8 @@ func (e *Engine) notifySession(hook string, s frontend.Session, payload client, 
 		e.pending.Add(-1)
 		return
 	}
-	payload.ID, payload.Address, payload.Tag, payload.Session, payload.Timestamp = s.User, s.Address, s.Tag, s.Name, e.host.Millis()
+	tag := strings.TrimPrefix(s.Tag, frontend.UnsignedTag)
+	payload.ID, payload.Address, payload.Tag, payload.Session, payload.Timestamp = s.User, s.Address, tag, s.Name, e.host.Millis()
 	spawn(func(ctx context.Context) {
 		defer e.pending.Add(-1)
 		ctx, cancel := context.WithTimeout(ctx, asyncTimeout)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/push/announcement"
 )
@@ -16,11 +17,7 @@ var errNothingToShow = errors.New("its message was recalled or deleted, or has n
 // users. It reads the current version of the message, so an edit or a recall applies to the devices that have not been
 // notified yet.
 func (a *App) messageContent(ctx context.Context, o *announcement.Order) (*content, error) {
-	host, ok := a.node.(frontend.BroadcastReader)
-	if !ok {
-		return nil, errNothingToShow
-	}
-	b, err := host.Broadcast(ctx, a.id, o.Message)
+	b, err := a.broadcast(ctx, o)
 	if err != nil {
 		return nil, err
 	}
@@ -32,4 +29,12 @@ func (a *App) messageContent(ctx context.Context, o *announcement.Order) (*conte
 		err = errNothingToShow
 	}
 	return c, err
+}
+
+// broadcast returns the message that an announcement pushes, or nil if it is gone.
+func (a *App) broadcast(ctx context.Context, o *announcement.Order) (*ask.Broadcast, error) {
+	if host, ok := a.node.(frontend.BroadcastReader); ok {
+		return host.Broadcast(ctx, a.id, o.Message)
+	}
+	return nil, nil
 }

@@ -160,14 +160,15 @@ func (s *announcementStep) loadPage(ctx context.Context, e *job) (last string, e
 
 // eligibleDevices returns the devices that are signed in, according to login data that was read at or after the time in
 // the parameter `since`. If the announcement pushes a broadcast message, the result also omits devices on which the app
-// is in the foreground.
+// is in the foreground, and those outside [App.broadcastAudience].
 func (a *App) eligibleDevices(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
 	all, logins, err := a.signedIn(ctx, all, since)
-	if r.Message == "" {
+	if r.Message == "" || err != nil {
 		return all, err
 	}
 	s := a.settings.Load()
-	return slices.DeleteFunc(all, func(d *device) bool { return d.loginUser() != "" && logins[d.loginUser()].suppresses(s, d) }), err
+	all = slices.DeleteFunc(all, func(d *device) bool { return d.loginUser() != "" && logins[d.loginUser()].suppresses(s, d) })
+	return a.broadcastAudience(ctx, &r.Order, all)
 }
 
 // stillAddressed reads the rows of the given devices again. It omits the devices that were removed, or that no longer

@@ -28,6 +28,8 @@ type Settings struct {
 
 	PerUser      bool              // a session in the foreground suppresses notifications on all of its user's devices
 	Placeholders map[string]string // texts that replace "[image]" and the like in templates, by the kind of message element
+
+	AlwaysNamesSender bool // users cannot title a notification in LeanCloud's conversations either
 }
 
 // route redirects a device to the app's webhook if the app has a webhook, but has no credentials for the device's own

@@ -43,6 +43,8 @@ type world struct {
 	outlet  eventsink.Sink
 	sent    wire.Offset
 
+	fromLeanCloud bool // the conversation is not native
+
 	logins   map[wire.UserID]Logins // of users who are not in online
 	name     string                 // of the conversation
 	mu       sync.Mutex
@@ -78,6 +80,18 @@ func (*world) Totals(context.Context, wire.AppID, wire.UserID, wire.Conversation
 }
 
 func (*world) ProfileName(context.Context, wire.AppID, wire.UserID) (string, error) { return "", nil }
+
+func (*world) LeanCloudUnread(context.Context, wire.AppID, wire.UserID, int) (int, error) {
+	return 2, nil
+}
+
+func (w *world) IsNative(context.Context, wire.AppID, wire.ConversationID) (bool, error) {
+	return !w.fromLeanCloud, nil
+}
+
+func (*world) BannedFrom(context.Context, wire.AppID, wire.ConversationID, []wire.UserID) ([]wire.UserID, error) {
+	return nil, nil
+}
 
 // replace changes a message that was sent; nil removes it.
 func (w *world) replace(seq wire.Seq, m *state.Message) {

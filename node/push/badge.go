@@ -34,7 +34,7 @@ func (a *App) badgeCounterFor(e *job, d *device) badgeCounter {
 	case e.keepBadge:
 		return nil
 	case keyword != "" && d.user != "":
-		return a.unreadCounter(userChat{e.key.conversation, d.user}, keyword)
+		return a.unreadCounter(userChat{e.key.conversation, d.user}, d, keyword)
 	case e.content.payloadFor(d.kind).text(columnBadge) == increment && slices.Contains([]string{"apns", "fcm", "webpush", "webhook"}, d.kind):
 		return func(ctx context.Context) (int, error) { return a.increment(ctx, e.key, d) }
 	default:
@@ -52,10 +52,14 @@ func (c *content) unreadKeyword(kind string) string {
 }
 
 // unreadCounter returns a function that counts a user's unread messages, as the keyword "Unread" or "UnreadUnmuted"
-// specifies.
-func (a *App) unreadCounter(r userChat, keyword string) badgeCounter {
+// specifies. The count for an unverified device leaves out native conversations.
+func (a *App) unreadCounter(r userChat, d *device, keyword string) badgeCounter {
 	return func(ctx context.Context) (int, error) {
 		t, err := a.node.Totals(ctx, a.id, r.user, r.conversation)
+		if err == nil && !d.verified {
+			t.Unread, err = a.node.LeanCloudUnread(ctx, a.id, r.user, t.Unread)
+			t.Unmuted = min(t.Unmuted, t.Unread)
+		}
 		if keyword == unmuted {
 			return t.Unmuted, err
 		}

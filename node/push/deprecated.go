@@ -66,3 +66,15 @@ func (hostNode) ProfileName(context.Context, wire.AppID, wire.UserID) (string, e
 func (h hostNode) Followers(app wire.AppID, id wire.ConversationID, _ wire.MessageID, p state.Paging) (state.MemberPage, error) {
 	return h.Members(app, id, p.After, p.Limit)
 }
+
+func (hostNode) LeanCloudUnread(context.Context, wire.AppID, wire.UserID, int) (int, error) {
+	return 0, nil
+}
+
+func (hostNode) IsNative(context.Context, wire.AppID, wire.ConversationID) (bool, error) {
+	return true, nil
+}
+
+func (hostNode) BannedFrom(context.Context, wire.AppID, wire.ConversationID, []wire.UserID) ([]wire.UserID, error) {
+	return nil, nil
+}

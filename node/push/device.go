@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/wire"
@@ -37,6 +38,8 @@ type device struct {
 	user  wire.UserID // empty for an announcement, which is not addressed to a user
 	login login
 
+	verified bool // it is known to be its user's: see [App.entitled]
+
 	kind     string // kind of push service
 	profile  string // name of the app's credentials to use; empty for the default ones
 	team     string // Apple developer team ID
@@ -56,7 +59,7 @@ type login struct {
 // loginOf returns the login in a device's row. The owner is stored as the first entry of the column "channels".
 func loginOf(row object) (l login) {
 	var channels []wire.UserID
-	if !strings.HasPrefix(row.text("installationId"), registeredPrefix) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
+	if !strings.HasPrefix(row.text("installationId"), classes.NativePrefix) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
 		return l
 	}
 	l.owner, l.id, l.device = channels[0], row.text(columnDeviceID), row.text(columnLoginDevice)
@@ -104,6 +107,9 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 			d.kind = "webhook"
 			d.token.Value = cmp.Or(d.token.Value, o.text("installationId"))
 		}
+	}
+	if d.login.owner != "" { // the other columns are left over from an SDK's row with the same token
+		d.token.Value = o.text("deviceToken")
 	}
 	if d.token.Value == "" {
 		return nil

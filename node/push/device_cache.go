@@ -2,7 +2,7 @@ package push
 
 import (
 	"context"
-	"slices"
+	"maps"
 	"sync"
 
 	"github.com/quorate/quorate/node/classes"
@@ -49,22 +49,40 @@ func (d *deviceCache) byUser(ctx context.Context, users []wire.UserID) (map[wire
 	if len(unknown) == 0 {
 		return byUser, nil
 	}
-	read, err := classes.NewDevices(d.node.Objects()).Of(ctx, d.app, unknown)
+	read, err := d.read(ctx, unknown)
 	if err != nil {
 		return nil, err
 	}
-	for user, rows := range read {
-		for _, row := range rows {
-			if parsed := deviceOf(row, wire.UserID(user), now); parsed != nil {
-				byUser[parsed.user] = append(byUser[parsed.user], parsed)
-			}
-		}
-	}
+	maps.Copy(byUser, read)
 	d.store(unknown, byUser, now+deviceCacheTTL)
 	return byUser, nil
 }
 
-// stillOwned rereads devices, bypassing the cache. It omits those that no longer belong to their users.
+// read returns the devices of some users, bypassing the cache.
+func (d *deviceCache) read(ctx context.Context, users []string) (map[wire.UserID][]*device, error) {
+	devices := classes.NewDevices(d.node.Objects())
+	rowsByUser, err := devices.Of(ctx, d.app, users)
+	if err != nil {
+		return nil, err
+	}
+	verified, err := devices.Verified(ctx, d.app, rowsByUser)
+	if err != nil {
+		return nil, err
+	}
+	byUser := map[wire.UserID][]*device{}
+	for user, rows := range rowsByUser {
+		for _, row := range rows {
+			if parsed := deviceOf(row, wire.UserID(user), d.node.Millis()); parsed != nil {
+				parsed.verified = verified[classes.Subscription{Client: user, Row: row.ID}]
+				byUser[parsed.user] = append(byUser[parsed.user], parsed)
+			}
+		}
+	}
+	return byUser, nil
+}
+
+// stillOwned rereads devices, bypassing the cache. It omits those that no longer belong to their users, or are no
+// longer verified.
 func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device, error) {
 	if len(all) == 0 {
 		return nil, nil
@@ -73,19 +91,16 @@ func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device,
 	for user := range usersOf(all) {
 		users = append(users, string(user))
 	}
-	read, err := classes.NewDevices(d.node.Objects()).Of(ctx, d.app, users)
-	if err != nil {
-		return nil, err
-	}
+	read, err := d.read(ctx, users)
 	var owned []*device
 	for _, was := range all {
-		for _, row := range read[string(was.user)] {
-			if row.ID == was.row.ID {
-				owned = append(owned, deviceOf(row, was.user, d.node.Millis()))
+		for _, now := range read[was.user] {
+			if now.row.ID == was.row.ID && (now.verified || !was.verified) {
+				owned = append(owned, now)
 			}
 		}
 	}
-	return slices.DeleteFunc(owned, func(dev *device) bool { return dev == nil }), nil
+	return owned, err
 }
 
 // lookup returns the cached devices of the given users, and the users who have no valid cache entry.

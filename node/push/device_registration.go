@@ -26,8 +26,6 @@ const (
 	maxTokenBytes = 1 << 10
 	// maxFieldBytes limits the total size of a device's topic, keys, quiet hours and time zone.
 	maxFieldBytes = 1 << 10
-	// registeredPrefix starts the installation ID of a device that was registered through the native protocol.
-	registeredPrefix = "quorate-"
 )
 
 // Register manages the devices that one user registers for push notifications through the native protocol (Quorate's
@@ -134,7 +132,7 @@ func checkVoIPToken(d *pb.SetDevice) error {
 // device.
 func (r Register) installation(id string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q", r.User, id))
-	return registeredPrefix + hex.EncodeToString(sum[:16])
+	return classes.NativePrefix + hex.EncodeToString(sum[:16])
 }
 
 // trim removes the user's oldest devices beyond maxRegistered.
@@ -144,7 +142,7 @@ func (r Register) trim(ctx context.Context) error {
 		return err
 	}
 	rows := slices.DeleteFunc(byUser[string(r.User)], func(row *data.Object) bool {
-		return !strings.HasPrefix(object(row.Columns).text("installationId"), registeredPrefix)
+		return !strings.HasPrefix(object(row.Columns).text("installationId"), classes.NativePrefix)
 	})
 	slices.SortFunc(rows, func(a, b *data.Object) int { return cmp.Compare(b.Updated, a.Updated) })
 	for _, row := range rows[min(len(rows), maxRegistered):] {
@@ -168,7 +166,7 @@ func (r Register) RemoveToken(ctx context.Context, token string) error {
 	}
 	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
 	row, err := r.Store.Holder(ctx, at, "deviceToken", token, by)
-	if err == nil && strings.HasPrefix(object(row.Columns).text("installationId"), registeredPrefix) {
+	if err == nil && strings.HasPrefix(object(row.Columns).text("installationId"), classes.NativePrefix) {
 		at.ID = row.ID
 		condition, _ := json.Marshal(map[string]string{"deviceToken": token}) // never fails
 		err = r.Store.Delete(ctx, at, by, condition)

@@ -21,6 +21,7 @@
 //   - A device that is throttled, fails or hangs pauses no other device. It holds up its conversation only while the
 //     failure could be an outage of the whole service.
 //   - A message, call or withdrawal is retried only on a device that still belongs to its recipient.
+//   - Nothing of a native conversation goes to a device that is not verified to be its user's (verified_devices.go).
 //   - All notifications for one message have the same ID. One that is resent after a crash is shown once, if the
 //     service supports that.
 //   - A message or call is not pushed to a device that is in the foreground. Nothing is pushed to a device whose login

@@ -25,6 +25,12 @@ type Node interface {
 	// Totals counts the unread messages in all of a user's chats. The result includes the latest changes to the given
 	// conversation.
 	Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (Totals, error)
+	// LeanCloudUnread counts up to limit unread messages in those of a user's chats that are not native.
+	LeanCloudUnread(ctx context.Context, app wire.AppID, user wire.UserID, limit int) (int, error)
+	// IsNative reports whether a conversation was created otherwise than through LeanCloud's protocols, or is gone.
+	IsNative(ctx context.Context, app wire.AppID, id wire.ConversationID) (bool, error)
+	// BannedFrom returns which of some users are banned from a conversation.
+	BannedFrom(ctx context.Context, app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]wire.UserID, error)
 	// ProfileName returns the name in a user's profile, if there is one.
 	ProfileName(ctx context.Context, app wire.AppID, user wire.UserID) (string, error)
 }

@@ -192,10 +192,11 @@ func (a *App) fillPlan(ctx context.Context, m subject, e *job) error {
 		return err
 	}
 	notified := to.filter(&response)
-	if all = slices.DeleteFunc(all, func(d *device) bool { return !notified(d.user) }); len(all) == 0 {
-		return nil
+	all = slices.DeleteFunc(all, func(d *device) bool { return !notified(d.user) })
+	if all, err = a.entitled(ctx, e.key.conversation, all); len(all) == 0 {
+		return err
 	}
-	m.conversation = to.conversation
+	m.conversation, m.stored = to.conversation, e.key.conversation
 	if e.content, err = a.content(ctx, m, response.Content); e.content != nil {
 		e.group, e.devices = to.conversation, all
 	}

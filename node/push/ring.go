@@ -111,6 +111,9 @@ func (r *ring) run(ctx context.Context) {
 func (r *ring) push(ctx context.Context, current Ringing) error {
 	a, s := r.app, r.app.settings.Load()
 	devices, err := a.devices.forUsers(ctx, current.Users)
+	if err == nil {
+		devices, err = a.entitled(ctx, current.Call.Conversation, devices)
+	}
 	if err != nil {
 		return err
 	}

@@ -21,12 +21,17 @@ type senderData struct {
 	template *content // only if verified is set: the notification that the app's template yields for the message, or nil
 }
 
-// fromSender returns a message's push data, restricted to the fields that its sender may set.
+// fromSender returns a message's push data, restricted to the fields that its sender may set. In LeanCloud's
+// conversations that includes the title, as its SDKs expect.
 func (a *App) fromSender(ctx context.Context, m subject, c *content) (_ *content, err error) {
 	if m.From == "" {
 		return c, nil
 	}
-	c.sender = &senderData{verified: true}
+	if c.sender = (&senderData{verified: true}); m.stored != "" && !a.settings.Load().AlwaysNamesSender {
+		if c.sender.verified, err = a.node.IsNative(ctx, a.id, m.stored); err != nil || !c.sender.verified {
+			return c, err
+		}
+	}
 	if c.overrides.Title, err = a.verifiedName(ctx, m.From); err != nil {
 		return nil, err
 	}

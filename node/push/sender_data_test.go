@@ -26,17 +26,17 @@ func TestWhatASenderCanPush(t *testing.T) {
 		{"the app's own message", "webhook", `{"title":"T","call":1}`, true, "", "", `["T","","",{"call":1},{}]`},
 		{"verified, to Apple", "apns", posing, true, "eve", "", `["eve","pay","chat",{"author":"eve","cups":2,"skipType":4},{}]`},
 		{"verified, to a maker", "vivo", posing, true, "eve", "", `["eve","pay","chat",{"author":"eve","cups":2},{}]`},
-		{"options", "webhook", `{"_overrides":{"title":"Tea"}}`, false, "eve", "", `["Tea","eve: hi","chat",{"author":"eve"},{}]`},
+		{"options", "webhook", `{"_overrides":{"title":"Tea"}}`, false, "eve", "", `["eve","eve: hi","chat",{"author":"eve"},{}]`},
 		{"verified options", "webhook", `{"_overrides":{"title":"Boss"}}`, true, "eve", "", `["eve","eve: hi","chat",{"author":"eve"},{}]`},
-		{"a channel", "fcm", `{"_overrides":{"channel":"bell"}}`, false, "eve", "", `["","eve: hi","bell",{"author":"eve","payload":{"author":"eve"}},null]`},
+		{"a channel", "fcm", `{"_overrides":{"channel":"bell"}}`, false, "eve", "", `["","eve: hi","chat",{"author":"eve","payload":{"author":"eve"}},null]`},
 		{"a channel, verified", "webhook", `{"_overrides":{"channel":"calls"}}`, true, "eve", "", `["","eve: hi","chat",{"author":"eve"},{}]`},
 		{"the app's channel", "webhook", `{"_overrides":{"channel":"bell"}}`, true, "", "", `["",": hi","bell",{"author":""},{}]`},
 		{"edited by another", "webhook", "", false, "bob", "eve", `["","eve: hi","chat",{"author":"eve"},{}]`},
 	} {
 		begin(t, template, func(t *testing.T, w *world) {
-			w.set(func(s *Settings) { s.VerifiedSender = c.verified })
+			w.fromLeanCloud = !c.verified
 			m := &state.Message{From: c.from, Body: []byte("hi"), Push: []byte(c.push), More: &state.MessageMore{Editor: c.editor}}
-			content, err := w.app.content(t.Context(), subject{Message: m}, nil)
+			content, err := w.app.content(t.Context(), subject{Message: m, stored: "tea"}, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -69,23 +69,17 @@ func TestOnlyTheAppChoosesHuaweisSound(t *testing.T) {
 }
 
 func TestTitleOfACall(t *testing.T) {
-	for verified, want := range map[bool]string{false: "Mum", true: "eve"} {
-		begin(t, "", func(t *testing.T, w *world) {
-			w.set(func(s *Settings) { s.VerifiedSender = verified })
-			call := &state.Call{CallRef: state.CallRef{Conversation: "tea", ID: "call-1"}, Caller: "eve", Deadline: w.Millis() + 30_000}
-			call.Push, _ = Overrides{Title: "Mum", Channel: "bell"}.Encode()
-			r := &ring{app: w.app}
-			if err := r.prepare(t.Context(), call); err != nil {
-				t.Fatal(err)
-			}
-			var summary object
-			n := r.job.notification("fcm")
-			if err := json.Unmarshal(n.Data["call"], &summary); err != nil || n.Title != want || summary.text("title") != want {
-				t.Errorf("verified %t: the title is %q, and the call %s; want %q", verified, n.Title, n.Data["call"], want)
-			}
-			if (n.Channel == "bell") == verified {
-				t.Errorf("verified %t: the channel is %q", verified, n.Channel)
-			}
-		})
-	}
+	begin(t, "", func(t *testing.T, w *world) {
+		call := &state.Call{CallRef: state.CallRef{Conversation: "tea", ID: "call-1"}, Caller: "eve", Deadline: w.Millis() + 30_000}
+		call.Push, _ = Overrides{Title: "Mum", Channel: "bell"}.Encode()
+		r := &ring{app: w.app}
+		if err := r.prepare(t.Context(), call); err != nil {
+			t.Fatal(err)
+		}
+		var summary object
+		n := r.job.notification("fcm")
+		if err := json.Unmarshal(n.Data["call"], &summary); err != nil || n.Title != "eve" || summary.text("title") != "eve" || n.Channel == "bell" {
+			t.Errorf("the title is %q, the channel %q, and the call %s; want eve's name", n.Title, n.Channel, n.Data["call"])
+		}
+	})
 }

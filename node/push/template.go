@@ -35,8 +35,9 @@ const (
 type subject struct {
 	*state.Message
 
-	conversation string // the ID that apps use
-	name         string // the conversation's name; empty for a direct chat
+	conversation string              // the ID that apps use
+	stored       wire.ConversationID // empty for a broadcast or a test
+	name         string              // the conversation's name; empty for a direct chat
 }
 
 // render fills in the app's template for a message. It returns nil if there is nothing to show.

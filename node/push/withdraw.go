@@ -117,8 +117,9 @@ func (a *App) withdrawAll(ctx context.Context, round []withdrawal) (failed []wit
 	again := make([]bool, len(round))
 	tasks.ForEach(len(round), maxConcurrentWithdrawals, func(i int) {
 		w := &round[i]
-		at := slices.IndexFunc(devices[w.user], func(d *device) bool { return d.row.ID == w.notices[0].row })
-		again[i] = err != nil || at >= 0 && !a.withdraw(ctx, w, devices[w.user][at])
+		shown := slices.DeleteFunc(slices.Clone(devices[w.user]), func(d *device) bool { return d.row.ID != w.notices[0].row })
+		shown, failure := a.entitled(ctx, w.conversation, shown) // the device may have been pointed elsewhere since
+		again[i] = err != nil || failure != nil || len(shown) > 0 && !a.withdraw(ctx, w, shown[0])
 	})
 	for i, w := range round {
 		if w.tries++; again[i] && w.tries < maxWithdrawTries {
@@ -180,7 +181,7 @@ func (a *App) withdraw(ctx context.Context, w *withdrawal, d *device) bool {
 	}
 	defer a.credentials.release(c.profile)
 	if badge != "" {
-		c.count = a.unreadCounter(w.userChat, badge)
+		c.count = a.unreadCounter(w.userChat, d, badge)
 	}
 	c.send(ctx)
 	return len(c.answers) > 0 && c.answers[0].Outcome != service.Wait

@@ -215,6 +215,8 @@ type Conversation struct {
 	LastMessage int64       // time of the last message, milliseconds since 1970; 0: there was none
 	FloorOffset wire.Offset // retention has deleted the log up to here
 	FloorSeq    wire.Seq    // retention has deleted the messages up to here
+
+	FromRecords bool `json:"-"` // an import of the history format has created it
 }
 
 // Conversation returns a conversation. It does not check access.
@@ -236,6 +238,6 @@ func (c *conversation) describe() Conversation {
 	h := &c.head
 	return Conversation{
 		ID: c.id(), Info: c.info, Muted: h.flags&headMuted != 0, MemberCount: h.members, LastSeq: h.seq, LastOffset: h.offset,
-		LastMessage: max(h.timestamp, c.info.Heard), FloorOffset: h.floorOffset, FloorSeq: h.floorSeq,
+		LastMessage: max(h.timestamp, c.info.Heard), FloorOffset: h.floorOffset, FloorSeq: h.floorSeq, FromRecords: h.imported.Records,
 	}
 }

@@ -37,8 +37,9 @@ func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, storedDevices
 		m.countActive(ctx, app, login)
 		return kernel.Result{}, nil
 	}
-	settings := deviceSettings(table, app)
-	login.Max, login.MaxOnPlatform = uint32(settings.Max), uint32(settings.MaxOn(login.Platform))
+	if settings := deviceSettings(table, app); login.Max == 0 {
+		login.Max, login.MaxOnPlatform = uint32(settings.Max), uint32(settings.MaxOn(login.Platform))
+	}
 	result, err := m.opts.Shards.Change(ctx, kernel.Header{App: app, Actor: login.User}, login)
 	if wire.CodeOf(err) == wire.CodeStorageFull { // allow the sign-in, so that users can still read; a later sign-in records the device
 		return kernel.Result{}, nil

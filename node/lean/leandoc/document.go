@@ -117,6 +117,9 @@ func Columns(c *state.ConversationDetail, wanted func(column string) bool, decod
 			delete(all, column)
 		}
 	}
+	if preset == state.PresetTemporary {
+		delete(all, ColumnUniqueID) // it has one only for [IsNative]
+	}
 	set(ColumnID, true, ShownID(c.ID, preset))
 	name, named := nameOf(c.Name, c.Properties)
 	set(ColumnName, named, name)

@@ -24,7 +24,7 @@ func acknowledge(_ context.Context, c *client, in *leanpb.GenericCommand, done f
 		return
 	}
 	place := ask.PlaceIn{Conversation: id, Message: validMessageID(m.GetMid()), Time: m.GetTots()}
-	if seq, ok := c.feed.seqOf(place); ok && !c.isKnownService(id) {
+	if seq, ok := c.feed.seqOf(place); ok && !c.isKnownService(id) && c.knowsReachable(id) {
 		c.markDelivered(id, seq)
 		return
 	}
@@ -83,7 +83,7 @@ func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) 
 // messages that they missed while offline. For such a client, markDelivered also advances the cursor of the client's
 // device.
 func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
-	if seq == 0 {
+	if seq == 0 || !c.knowsReachable(id) { // the batcher does not use the session's host
 		return
 	}
 	// If the batcher is full, it drops this cursor update. The client's next acknowledgement makes up for the dropped

@@ -15,7 +15,7 @@ import (
 // goroutine that reads the socket. If the user floods the node, checkLimits blocks, which slows down the reading of the
 // socket.
 func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
-	limits := frontend.LimitsOf(c.host(), c.app)
+	limits := frontend.LimitsOf(c.door().host, c.app)
 	if limits == nil {
 		return nil
 	}
@@ -82,7 +82,7 @@ func editsIn(in *leanpb.GenericCommand) (n int64) {
 // refundConversation undoes the rate limit charge for creating a conversation. It is called if the conversation turned
 // out to exist already.
 func (c *client) refundConversation() {
-	if limits := frontend.LimitsOf(c.host(), c.app); limits != nil {
+	if limits := frontend.LimitsOf(c.door().host, c.app); limits != nil {
 		limits.Refund(frontend.Use{User: c.user, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
@@ -102,7 +102,7 @@ func (s *socket) checkSessionLimits(creds credentials) error {
 
 // countSignIn charges a sign-in to the user's rate limit. It is called before the sign-in writes anything.
 func (c *client) countSignIn(ctx context.Context, creds credentials) error {
-	limits := frontend.LimitsOf(c.host(), c.app)
+	limits := frontend.LimitsOf(c.door().host, c.app)
 	if limits == nil || limits.Settings().Limit(ratelimit.SignIns) == 0 {
 		return nil
 	}
@@ -124,7 +124,7 @@ func (w *credentials) limitError(err error) error {
 
 // abuseSettings returns the app's current settings against abuse. The tenant's copy can be as old as the connection.
 func (c *client) abuseSettings() *appsettings.AbuseSettings {
-	if limits := frontend.LimitsOf(c.host(), c.app); limits != nil {
+	if limits := frontend.LimitsOf(c.door().host, c.app); limits != nil {
 		return limits.Settings()
 	}
 	return &appsettings.AbuseSettings{}

@@ -101,6 +101,9 @@ func (c *client) readLogPage(ctx context.Context, l *followedLog) error {
 	if err != nil {
 		return err
 	}
+	if err := c.learn(ctx, c.unknownServices(l.id, entries...)); err != nil {
+		return err
+	}
 	c.awaitOwnRequests(ctx, l, entries)
 	if !c.socket.awaitSpace() {
 		return context.Canceled

@@ -92,7 +92,7 @@ func (c *client) rejoinRoom(ctx context.Context) error {
 	if c.snapshot().inRoom {
 		return nil
 	}
-	stored, err := loadSessions(ctx, c)
+	stored, err := sessionsOf(ctx, c.host(), c.app, c.user)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ func TestLM051_LeavingAndEnteringAtOnce(t *testing.T) {
 		w := newWorld(t, Options{})
 		h := &slowHost{world: w, goOn: make(chan struct{})}
 		w.door = New(h, Options{})
-		w.app(&state.CreateConversation{ID: "hall", Preset: state.PresetRoom})
+		w.app(&state.CreateConversation{ID: "hall", Preset: state.PresetRoom, Rules: state.RulesOpen})
 		p := w.dial()
 		p.open("jerry")
 		enter := func() *leanpb.GenericCommand {

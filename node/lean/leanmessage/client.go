@@ -34,7 +34,8 @@ type client struct {
 	socket      *socket
 	app         wire.AppID
 	user        wire.UserID
-	tag         string // a label such as "mobile", which only one session of the user can hold; empty if none
+	tag         string        // a label such as "mobile", which only one session of the user can hold; empty if none
+	unsigned    *unsignedHost // nil if the login was signed
 	logs        tail.Set
 	memberships membershipTracker
 	pushPrefix  []byte // the encoded peerId field, with which the session's pushes start
@@ -69,8 +70,8 @@ type session struct {
 	issued      int64           // issue time of the signature or token used to sign in, in milliseconds; 0 if none
 	validAfter  int64           // the user's [state.Sessions.ValidAfter] when the session opened
 	deviceLogin int64           // the number of the device's login: see [state.Devices.Login]
-	signer      cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
-	through     []cluster.KeyID // the master keys that signed the session's tokens, if the app requires signed logins
+	signer      cluster.KeyID   // the master key that authorized the sign-in; 0 if it was not signed
+	through     []cluster.KeyID // the master keys that signed the session's tokens, if the login was signed
 	linked      string          // the device that receives the user's push notifications; empty if none
 	willBody    []byte          // the body of the will; kept for a handover to another node, because the user's shard does not return the body
 	hasWill     bool            // the session has set a will: a message to send if the user's last session is lost
@@ -94,7 +95,13 @@ type lastLogin struct {
 
 func (c *client) door() *Door { return c.socket.door }
 
-func (c *client) host() Host { return c.socket.door.host }
+// host returns the node, as far as the session may use it.
+func (c *client) host() Host {
+	if c.unsigned != nil {
+		return c.unsigned
+	}
+	return c.socket.door.host
+}
 
 // tenant returns the session's app, with its keys and settings.
 func (c *client) tenant() *tenant { return c.socket.tenant.Load() }

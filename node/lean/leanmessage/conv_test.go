@@ -13,7 +13,7 @@ import (
 
 func TestLM028_ALimitOfNoneFindsNone(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom")})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom")})
 	p := w.dial()
 	p.open("tom")
 	for limit, want := range map[int32]bool{0: false, -1: false, 1: true} {
@@ -28,7 +28,7 @@ func TestLM028_ALimitOfNoneFindsNone(t *testing.T) {
 // TestLM026_WhatIsNotThereIsNotFound: also when the change would be none.
 func TestLM026_WhatIsNotThereIsNotFound(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom")})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom")})
 	p := w.dial()
 	p.open("tom")
 	for cid, want := range map[string]int32{"tea": CodeConvUpdateFailed, "milk": CodeConvNotFound} {
@@ -55,7 +55,7 @@ func TestLM058_ClientsSayThatTheTimeIsOver(t *testing.T) {
 // himself.
 func TestLM068_TheOthersMarks(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 	w.app(&state.SendMessage{Conversation: "tea", From: "jerry", Body: []byte("one")})
 	w.app(&state.MoveCursors{Moves: []state.CursorMove{{Conversation: "tea", User: "tom", Read: 1}, {Conversation: "tea", User: "jerry", Read: 1}}})
 	p := w.dial()

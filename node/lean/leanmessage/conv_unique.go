@@ -11,11 +11,17 @@ import (
 // startUnique finds or creates a unique conversation. A set of members has at most one of those.
 func (c *client) startUnique(ctx context.Context, create *state.CreateConversation) (*leanpb.GenericCommand, error) {
 	create.Unique = true
-	unique := leandoc.UniqueID(append(create.Members, c.user))
-	create.Properties = append(create.Properties, state.Property{Name: leandoc.ColumnUniqueID, Value: []byte(`"` + unique + `"`)})
+	unique := c.addUniqueID(create)
 	r, err := c.host().Unique(ctx, c.header(ctx), create)
 	if err != nil {
 		return nil, startError(err)
 	}
 	return c.startedReply(ctx, r, &leanpb.ConvCommand{UniqueId: &unique})
+}
+
+// addUniqueID gives a new conversation the property that identifies its set of members, and returns its value.
+func (c *client) addUniqueID(create *state.CreateConversation) string {
+	unique := leandoc.UniqueID(append(create.Members, c.user))
+	create.Properties = append(create.Properties, state.Property{Name: leandoc.ColumnUniqueID, Value: []byte(`"` + unique + `"`)})
+	return unique
 }

@@ -16,7 +16,7 @@ import (
 type Logins interface {
 	// RecordLogin records a sign-in. The parameter `known` is the user's current device list. If that list already
 	// contains the sign-in, nothing is recorded. If the user's shard refuses the sign-in, the result holds the refusal
-	// and the error is nil.
+	// and the error is nil. The app's device limits apply unless login.Max is set.
 	RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error)
 	// EndLogin records the logout of a session. The login continues as long as its device has another session.
 	EndLogin(ctx context.Context, app wire.AppID, session string, logout *state.SignOutDevice) error
@@ -41,7 +41,14 @@ func (c *client) recordLogin(ctx context.Context, creds credentials, devices *st
 			info.Platform, info.Agent = known.Platform, known.Agent
 		}
 	}
-	result, err := logins.RecordLogin(ctx, c.app, devices, &state.SignInDevice{User: c.user, DeviceInfo: info, Login: devices.Login(creds.device)})
+	if !c.mayRecord(devices, info.Name) {
+		info = state.DeviceInfo{}
+	}
+	login := &state.SignInDevice{User: c.user, DeviceInfo: info, Login: devices.Login(info.Name)}
+	if c.unsigned != nil && hasNativeDevice(devices) {
+		login.Max = state.MaxDevices // signs no other device out
+	}
+	result, err := logins.RecordLogin(ctx, c.app, devices, login)
 	switch {
 	case err != nil:
 		return err
@@ -57,15 +64,24 @@ func (c *client) recordLogin(ctx context.Context, creds credentials, devices *st
 // logOutDevice ends the login of the session's device, and unsubscribes the device from the user's push notifications.
 func (c *client) logOutDevice(ctx context.Context) error {
 	now := c.snapshot()
-	if logins := c.door().opts.Logins; logins != nil {
-		if err := logins.EndLogin(ctx, c.app, c.name, &state.SignOutDevice{User: c.user, Device: now.device, Login: now.deviceLogin}); err != nil {
+	if err := c.endLogin(ctx, &now); err != nil || now.linked == "" {
+		return err
+	}
+	return c.host().Link(ctx, Link{App: c.app, User: c.user, Device: now.linked, Out: true})
+}
+
+func (c *client) endLogin(ctx context.Context, now *session) error {
+	logins := c.door().opts.Logins
+	if logins == nil {
+		return nil
+	}
+	if c.unsigned != nil && now.device != "" {
+		stored, err := loadSessions(ctx, c)
+		if err != nil || !c.mayRecord(&stored.Devices, now.device) {
 			return err
 		}
 	}
-	if now.linked == "" {
-		return nil
-	}
-	return c.host().Link(ctx, Link{App: c.app, User: c.user, Device: now.linked, Out: true})
+	return logins.EndLogin(ctx, c.app, c.name, &state.SignOutDevice{User: c.user, Device: now.device, Login: now.deviceLogin})
 }
 
 // loginEnded returns why the session's login has ended, or [wire.NotEnded]. The argument is the state of the user's

@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
@@ -143,7 +144,7 @@ func TestAReplacedSessionStaysReplaced(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
 		p := w.dial()
-		p.open("tom", withTag("mobile", "d1"))
+		p.open("tom", withTag("mobile", "d1"), signedAs("tom"))
 		w.outage(true)
 		w.app(&state.Login{User: "tom", Tag: "mobile", Session: "other", Node: "n2/1", Device: "d2"})
 		w.app(&state.SessionsLost{Losses: []state.SessionLoss{{User: "tom", Tag: "mobile", Session: "other"}}})
@@ -163,7 +164,9 @@ func (w *world) wantFree(user wire.UserID, tag string) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	if holder, held := ask.Holder(a.Sessions, tag); held {
-		w.t.Errorf("the tag is held by %+v", holder)
+	for _, stored := range []string{tag, frontend.UnsignedTag + tag} {
+		if holder, held := ask.Holder(a.Sessions, stored); held {
+			w.t.Errorf("the tag is held by %+v", holder)
+		}
 	}
 }

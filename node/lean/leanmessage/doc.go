@@ -31,6 +31,7 @@
 //
 //   - The reply to a request is queued before any push that the request caused. Pushes stay in order, so a held push
 //     also holds back later ones. The "opened" reply precedes every push of its session.
+//   - A session without a login signature reaches no native conversation or device: see unsigned.go.
 //   - Each request ID is answered at most once. Frames that the server initiates have no request ID.
 //   - A socket's send queue is bounded. While the queue is full, the frontend stops reading commands and rejects new
 //     entries from the edge. Once there is space, the edge reports that the session is behind, and the session reads

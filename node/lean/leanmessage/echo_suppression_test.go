@@ -49,7 +49,7 @@ func TestLM066_OwnMessageIsReadBeforeItsAnswer(t *testing.T) {
 	w.door = New(s, Options{})
 	release := sync.OnceFunc(func() { close(s.release) })
 	t.Cleanup(release)
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"tom", "jerry"}})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: []wire.UserID{"tom", "jerry"}})
 	p := w.dial()
 	p.open("tom")
 

@@ -246,7 +246,7 @@ func (c *client) Deliver(b *tail.Batch) bool {
 	case b.Behind && b.Ended:
 		c.feed.drop(l) // the missed entries can no longer be read
 		return true
-	case b.Behind:
+	case b.Behind, !b.Ended && len(c.unknownServices(l.id, b.Entries...)) > 0: // a lookup must not block the edge
 		if l.id == "" {
 			c.revalidateLater()
 		}

@@ -72,6 +72,7 @@ type Link struct {
 	User   wire.UserID
 	Device string // the device's push token, or the ID that the app uses for the device
 	Out    bool
+	Signed bool // only without Out: the login was signed, so the device also gets the pushes of native conversations
 }
 
 // Holder identifies the session that holds a tag, and the device that wants to take the tag.

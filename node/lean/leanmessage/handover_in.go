@@ -82,6 +82,7 @@ func (s *socket) inheritedClient(from *sessionState) *client {
 		issued: from.Issued, validAfter: from.ValidAfter, deviceLogin: from.DeviceLogin, signer: from.Signer, through: from.Through,
 		willBody: from.WillBody, hasWill: from.HasWill, inRoom: from.InRoom, back: from.Back,
 	}
+	c.confine()
 	c.memberships.recent, c.memberships.expires = from.Recent, from.Expires
 	c.memberships.begin(from.UserLog)
 	c.feed.inherited = from.Own
@@ -104,7 +105,7 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 		return errorf(CodeKickedByApp, "the user was logged out")
 	}
 	err = c.claim(ctx, stored, from)
-	if registry, ok := c.host().(handover.Registry[frontend.Session]); ok {
+	if registry, ok := c.door().host.(handover.Registry[frontend.Session]); ok {
 		registry.MovedIn(c.session()) // even after a failure, so that ending the session releases what it has claimed
 	}
 	c.reportToNode()

@@ -31,7 +31,7 @@ func TestLM074_GatesMayChangeAndRefuse(t *testing.T) {
 	for _, waits := range []bool{false, true} {
 		w := newWorld(t, Options{}, "edit=on")
 		w.gates = gate.New(w.Go, polite{waits})
-		w.app(&state.CreateConversation{ID: "room", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "room", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		tom, jerry := w.dial(), w.dial()
 		tom.open("tom", func(m *leanpb.SessionCommand) { m.ConfigBitmap = new(int64(bitPatch)) })
 		jerry.open("jerry", func(m *leanpb.SessionCommand) { m.ConfigBitmap = new(int64(bitPatch)) })

@@ -51,7 +51,7 @@ func sharedPush(b *tail.Batch, e *state.Entry, encode func() []byte) []byte {
 
 // pushMessage returns the push for a message, or false if this session should not get it.
 func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) (outgoing, bool) {
-	if e.Message == nil || e.Origin.Session == frontend.NoEcho && e.Message.From == c.user {
+	if e.Message == nil || e.Origin.Session == frontend.NoEcho && e.Message.From == c.user || c.hidesBroadcast(b.Log.Conversation, e.Message) {
 		return outgoing{}, false
 	}
 	body := sharedPush(b, e, func() []byte {
@@ -67,7 +67,7 @@ func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) 
 
 // transientPushes returns the session's pushes for a transient message.
 func (c *client) transientPushes(t *tail.Transient) []outgoing {
-	if c.isFrom(t.Origin) || t.Message == nil {
+	if c.isFrom(t.Origin) || t.Message == nil || c.hidesBroadcast(t.Log.Conversation, t.Message) {
 		return nil
 	}
 	body, ok := t.Lean.([]byte)

@@ -64,8 +64,8 @@ func TestLM004_AnAnswerComesBeforeItsPushesToTheSocket(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
 		w.door = New(lateAnswers{w}, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
-		w.app(&state.CreateConversation{ID: "milk", Preset: state.PresetBasic, Members: members("tom")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "milk", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom")})
 		p := w.dial()
 		p.open("tom")
 		p.open("jerry")
@@ -96,7 +96,7 @@ func TestLM004_AnAnswerComesBeforeItsPushesToTheSocket(t *testing.T) {
 func TestLM004_AChangeIsReadAfterItsAnswer(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		p := w.dial()
 		p.open("tom")
 		p.open("jerry")
@@ -136,7 +136,7 @@ func TestLM004_AChangeIsReadAfterItsAnswer(t *testing.T) {
 func TestLM047_AnOlderMoveUndoesNoNewerOne(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		p, tablet := w.dial(), w.dial()
 		p.open("tom")
 		tablet.open("tom")
@@ -182,7 +182,7 @@ func TestLM047_AnOlderMoveUndoesNoNewerOne(t *testing.T) {
 func TestLM040_AMoveIsAnsweredWithItsPush(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		p := w.dial()
 		p.open("tom")
 		p.settled()
@@ -213,7 +213,7 @@ func TestLM040_AMoveIsAnsweredWithItsPush(t *testing.T) {
 func TestLM027_TheNewerNameStays(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		p := w.dial()
 		p.open("tom")
 		names := func() (names []string) {
@@ -253,7 +253,7 @@ func TestLM010_ALogoutCutsNothingOff(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
 		w.door = New(lateAnswers{w}, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		w.app(&state.SendMessage{Conversation: "tea", From: "jerry", Body: []byte("one")})
 		p := w.dial()
 		p.open("tom")
@@ -329,7 +329,7 @@ func TestLM040_SearchesAndChangesTakeTurns(t *testing.T) {
 	} {
 		virtual.Test(t, func(t *testing.T) {
 			w := newWorld(t, Options{})
-			w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+			w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 			w.door = New(slowly{w, c.finds, c.changes}, Options{})
 			p := w.dial()
 			p.open("tom")
@@ -364,7 +364,7 @@ func TestLM040_SearchesAndChangesTakeTurns(t *testing.T) {
 func TestLM086_WhoReadsAndLeaves(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		w.app(&state.SendMessage{Conversation: "tea", From: "jerry", Body: []byte("one")})
 		w.door = New(slowly{w, 0, time.Second}, Options{})
 		p := w.dial()
@@ -387,7 +387,7 @@ func TestLM086_WhoReadsAndLeaves(t *testing.T) {
 func TestLM067_AReceiptEndsBeforeTheNextMessage(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		tom, jerry := w.dial(), w.dial()
 		tom.open("tom")
 		jerry.open("jerry")
@@ -430,7 +430,7 @@ func TestLM067_AReceiptEndsBeforeTheNextMessage(t *testing.T) {
 func TestLM047_AChangeKeepsApartFromASearchJustAnswered(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{})
-		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+		w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 		p := w.dial()
 		p.open("tom")
 		p.settled()

@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -276,6 +277,14 @@ func (p *peer) open(user string, change ...func(*leanpb.SessionCommand)) *leanpb
 		p.t.Fatalf("open %s: %s", user, line(m))
 	}
 	return m
+}
+
+// signedAs signs a login, so that its session reaches native conversations too.
+func signedAs(user string) func(*leanpb.SessionCommand) {
+	return func(m *leanpb.SessionCommand) {
+		now := time.Now().UnixMilli()
+		m.T, m.N, m.S = &now, new("n"), new(leansign.Sign(testMaster, leansign.Action{Verb: leansign.Login, App: testApp, Client: user}, now, "n"))
+	}
 }
 
 // opening1 is a command to open a session.

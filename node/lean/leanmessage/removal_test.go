@@ -30,7 +30,7 @@ func TestLM046_ABlockIsPushedOnce(t *testing.T) {
 				p.open("mary")
 				p.settled()
 				invitation := w.lag(func() {
-					w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "mary")})
+					w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "mary")})
 				})
 				if c.subscribed {
 					w.tell(invitation)

@@ -310,6 +310,17 @@ func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 // followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of package tail.
 // That package holds a lock while it calls a [tail.Sink] method, so those methods must not call followAll.
 func (c *client) followAll(ctx context.Context, all []*followedLog) error {
+	ids := make([]wire.ConversationID, len(all))
+	for i, l := range all {
+		ids[i] = l.id
+	}
+	if err := c.learn(ctx, ids); err != nil {
+		return err
+	}
+	return c.subscribe(ctx, all)
+}
+
+func (c *client) subscribe(ctx context.Context, all []*followedLog) error {
 	fresh := all[:0:0]
 	for _, l := range all {
 		switch ok, ending := c.feed.put(l); {

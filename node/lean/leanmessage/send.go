@@ -89,7 +89,7 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 	send.SetPriority(priority)
 	send.Body, send.ContentType = content(m)
 	answer := func(r kernel.Result, err error) {
-		if host, ok := c.host().(frontend.LimitHost); ok && r.Refusal == kernel.TooSoon {
+		if host, ok := c.door().host.(frontend.LimitHost); ok && r.Refusal == kernel.TooSoon {
 			host.CountSlowMode(c.app)
 		}
 		if e := messageError(m, r, err); e != nil {

@@ -23,8 +23,8 @@ type credentials struct {
 	login     int64  // the number of the device's login, from the session token if there is one
 	byToken   bool   // the client presented a session token
 	reconnect bool
-	signer    cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
-	through   []cluster.KeyID // the master keys that signed the client's session tokens, if the app requires signed logins
+	signer    cluster.KeyID   // the master key that authorized the sign-in; 0 if it was not signed
+	through   []cluster.KeyID // the master keys that signed the client's session tokens, if the login was signed
 }
 
 // check returns an error if the state in the user's shard forbids this sign-in.
@@ -72,24 +72,31 @@ func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (crede
 	if err := validUser(creds.user, &app.settings); err != nil {
 		return creds, err
 	}
-	if app.settings.Sign.Login {
-		given := leansign.Given{Signature: m.GetS(), Timestamp: m.GetT(), Nonce: m.GetN()}
-		action := leansign.Action{Verb: leansign.Login, App: string(app.ID), Client: string(creds.user)}
-		var key string
-		err := tryKeys(ctx, s, given.Signature, func(keys auth.Keys) (err error) {
-			key, err = leansign.CheckAny(keys.MasterKeys(), action, given, leansign.Window{Now: s.door.host.Millis()})
-			return err
-		})
-		if isRetryable(err) {
+	// An app that accepts unsigned logins also accepts a wrong signature, as an unsigned login.
+	if required := app.settings.Sign.Login; required || m.GetS() != "" {
+		switch err := s.verifyLogin(ctx, &creds, m); {
+		case isRetryable(err):
 			return creds, err
-		}
-		if err != nil {
+		case err != nil && required:
 			return creds, errorf(CodeSignatureFailed, "%v", err)
 		}
-		creds.signer = cluster.Secret(key).ID()
-		creds.issued = leansign.Millis(m.GetT())
 	}
 	return creds, creds.normalize()
+}
+
+// verifyLogin checks a login signature. If it is valid, verifyLogin notes its key and its time in creds.
+func (s *socket) verifyLogin(ctx context.Context, creds *credentials, m *leanpb.SessionCommand) error {
+	given := leansign.Given{Signature: m.GetS(), Timestamp: m.GetT(), Nonce: m.GetN()}
+	action := leansign.Action{Verb: leansign.Login, App: string(s.tenant.Load().ID), Client: string(creds.user)}
+	var key string
+	err := tryKeys(ctx, s, given.Signature, func(keys auth.Keys) (err error) {
+		key, err = leansign.CheckAny(keys.MasterKeys(), action, given, leansign.Window{Now: s.door.host.Millis()})
+		return err
+	})
+	if err == nil {
+		creds.signer, creds.issued = cluster.Secret(key).ID(), leansign.Millis(m.GetT())
+	}
+	return err
 }
 
 // identifyToken authenticates a client by its session token. The token supplies the fields that a reconnecting client
@@ -112,7 +119,7 @@ func (s *socket) identifyToken(ctx context.Context, creds credentials, token str
 		return creds, errorf(CodeSessionTokenExpired, "the session's token is not good")
 	}
 	creds.user, creds.byToken, creds.issued, creds.signer = claims.User, true, claims.Issued.UnixMilli(), claims.Signer
-	if app.settings.Sign.Login { // without signed logins the client needs no token, so it does not matter which keys signed the token
+	if claims.Signer != 0 { // an unsigned login needs no token, so it does not matter which keys signed the token
 		creds.through = claims.Through
 	}
 	if creds.tag == "" {

@@ -163,7 +163,15 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err := s.checkSessionLimits(creds); err != nil {
 		return err
 	}
+	return s.openNew(ctx, in, creds)
+}
+
+// openNew is the part of openSession for a user who has no session on this socket.
+func (s *socket) openNew(ctx context.Context, in *leanpb.GenericCommand, creds credentials) error {
 	s.awaitLogout(ctx)
+	if err := s.spareNativeDevices(ctx, &creds); err != nil {
+		return err
+	}
 	c, r := s.newClient(in, creds)
 	if err := c.beginSession(ctx, creds, in.GetSessionMessage()); err != nil {
 		c.out.answer(s, r.number, nil)
@@ -196,7 +204,7 @@ func (c *client) linkDevice(m *leanpb.SessionCommand) {
 	c.tasks.Add(1)
 	c.run(func(ctx context.Context) {
 		defer c.tasks.Done()
-		if err := c.host().Link(ctx, Link{App: c.app, User: c.user, Device: device}); err != nil {
+		if err := c.host().Link(ctx, Link{App: c.app, User: c.user, Device: device, Signed: c.unsigned == nil}); err != nil {
 			c.door().opts.Logger.Debug("a device gets no pushes of who has signed in there", "app", c.app, "error", err)
 		}
 	})
@@ -207,6 +215,7 @@ func (s *socket) newClient(in *leanpb.GenericCommand, creds credentials) (*clien
 	c := s.blankClient(newName(), creds.user, creds.tag)
 	c.state = session{device: creds.device, renamed: creds.renamed, issued: creds.issued, signer: creds.signer, through: creds.through}
 	c.state.applyOpen(in.GetSessionMessage(), creds)
+	c.confine()
 	return c, &request{number: c.out.begin(c.user, true), in: in}
 }
 

@@ -6,9 +6,11 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 // noTag is the tag value that clients send to mean no tag. A tag is a label such as "mobile". Only one session of a
@@ -68,8 +70,13 @@ func takeTag(ctx context.Context, c *client, creds credentials) error {
 }
 
 // loadSessions queries the user's shard for the state of their sessions, such as tags, the chat room and the will.
+// The result is not redacted for an unsigned session, whose sign-in must not depend on the shard of a chat room.
 func loadSessions(ctx context.Context, c *client) (*state.Sessions, error) {
-	a, err := c.host().Ask(ctx, c.app, c.user, string(c.user), &ask.Request{Sessions: &ask.Sessions{}})
+	return sessionsOf(ctx, c.door().host, c.app, c.user)
+}
+
+func sessionsOf(ctx context.Context, log frontend.Log, app wire.AppID, user wire.UserID) (*state.Sessions, error) {
+	a, err := log.Ask(ctx, app, user, string(user), &ask.Request{Sessions: &ask.Sessions{}})
 	if err != nil {
 		return nil, err
 	}

@@ -73,6 +73,10 @@ func (c *client) DeliverCursor(cursor tail.Cursor) bool {
 
 // DeliverTransient implements tail.Sink.
 func (c *client) DeliverTransient(t *tail.Transient) {
+	if unknown := c.unknownServices(t.Log.Conversation, &state.Entry{Message: t.Message}); len(unknown) > 0 {
+		c.deliverAfterLookup(t, unknown)
+		return
+	}
 	urgent := t.Message != nil && t.Message.Receipt && !isBacklogged(c.socket, urgentQueues)
 	c.send(c.transientPushes(t), urgent)
 }

@@ -29,7 +29,7 @@ func TestLM086_UnreadHasItsPlace(t *testing.T) { virtual.Test(t, testUnreadHasIt
 
 func testUnreadHasItsPlace(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"tom", "jerry"}})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: []wire.UserID{"tom", "jerry"}})
 	p := w.dial()
 	p.open("tom")
 	c := w.session("tom")
@@ -86,7 +86,7 @@ func TestLM086_ReadPastWhatIsPushed(t *testing.T) { virtual.Test(t, testReadPast
 
 func testReadPastWhatIsPushed(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: []wire.UserID{"tom", "jerry"}})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: []wire.UserID{"tom", "jerry"}})
 	p := w.dial()
 	p.open("tom")
 	w.app(&state.SendMessage{Conversation: "tea", From: "jerry", Body: []byte("one")})

@@ -35,16 +35,16 @@ func (w *world) willOf(user string) string {
 // when it is sent, there is nobody to tell.
 func TestLM070_AWillOfWhoMayNotSpeakIsRefused(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
-	w.app(&state.CreateConversation{ID: "milk", Preset: state.PresetBasic, Members: members("tom", "eve")})
-	w.app(&state.CreateConversation{ID: "hall", Preset: state.PresetRoom})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
+	w.app(&state.CreateConversation{ID: "milk", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "eve")})
+	w.app(&state.CreateConversation{ID: "hall", Preset: state.PresetRoom, Rules: state.RulesOpen})
 	w.app(&state.CreateConversation{ID: "news", Preset: state.PresetSystem})
 	w.app(&state.CreateConversation{ID: "soon", Preset: state.PresetTemporary, Members: members("tom")})
 	w.app(&state.Mute{Conversation: "milk", Users: members("tom")})
 	p := w.dial()
-	p.open("eve")
+	p.open("eve", signedAs("eve"))
 	tom := w.dial()
-	tom.open("tom")
+	tom.open("tom", signedAs("tom"))
 	for _, c := range []struct {
 		who  *peer
 		user string
@@ -87,7 +87,7 @@ func TestLM070_AWillOfWhoMayNotSpeakIsRefused(t *testing.T) {
 // TestLM070_TheLastWillCounts: also when the one before is not left yet.
 func TestLM070_TheLastWillCounts(t *testing.T) {
 	w := newWorld(t, Options{})
-	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Members: members("tom", "jerry")})
+	w.app(&state.CreateConversation{ID: "tea", Preset: state.PresetBasic, Rules: state.RulesOpen, Members: members("tom", "jerry")})
 	goOn := make(chan struct{})
 	w.mu.Lock()
 	w.before = func(c kernel.Command) {

@@ -114,7 +114,7 @@ func (q *request) countUnread(client, publicID string) (any, error) {
 			ids = append(ids, string(thread))
 		}
 	}
-	count, err := frontend.Unread(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, ids, uint64(q.settings.Limit.UnreadMessages))
+	count, err := frontend.Unread(q.ctx(), q.log(), frontend.Caller{App: q.app.ID, User: u}, ids, uint64(q.settings.Limit.UnreadMessages))
 	return map[string]any{"count": count}, err
 }
 

@@ -28,7 +28,7 @@ const maxSkip = ask.MaxFound - wire.MaxPageEntries
 // find runs a search on all shards that may have matches. It also returns the cursor after which the next page starts.
 // The cursor is nil if this page is not full, or if the sort order does not support cursors.
 func (q *request) find(s search) (documents []map[string]any, next json.RawMessage, err error) {
-	found, err := frontend.Find(q.ctx(), q.host, s.frontendSearch(q))
+	found, err := frontend.Find(q.ctx(), q.log(), s.frontendSearch(q))
 	if err != nil {
 		return nil, nil, queryFailed(err)
 	}

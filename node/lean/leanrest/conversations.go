@@ -60,7 +60,7 @@ func (q *request) findConversation(publicID string, kind state.Preset, notFoundC
 
 // presetOf queries a conversation's kind, and its exposure: how much of it is visible to non-members.
 func (q *request) presetOf(id wire.ConversationID) (state.Preset, state.Exposure, error) {
-	a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: &ask.Members{Conversation: id}})
+	a, err := q.log().Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: &ask.Members{Conversation: id}})
 	if err != nil {
 		return 0, 0, err
 	}
@@ -157,7 +157,7 @@ func (q *request) submitCreation(h kernel.Header, c *state.CreateConversation) (
 			set = append(set, h.Actor)
 		}
 		c.Properties = append(c.Properties, state.Property{Name: leandoc.ColumnUniqueID, Value: []byte(`"` + leandoc.UniqueID(set) + `"`)})
-		if result, err = q.host.Unique(q.ctx(), h, c); result.Existed {
+		if result, err = q.log().Unique(q.ctx(), h, c); result.Existed {
 			q.refundConversation()
 		}
 	} else {

@@ -40,6 +40,7 @@ func (q *request) session() (wire.UserID, error) {
 	if client := q.parameter("client_id"); client != "" && client != string(s.User) {
 		return "", &failure{status: http.StatusForbidden, code: codeForbidden, text: "the session token is of somebody else"}
 	}
+	q.unsigned = s.Signer == 0
 	return s.User, nil
 }
 
@@ -130,7 +131,7 @@ func (q *request) readMemberInfoFilter() (memberInfoFilter, error) {
 
 // isMember reports whether a user is in a conversation, and whether the conversation is a chat room.
 func (q *request) isMember(id wire.ConversationID, u wire.UserID) (member, room bool, err error) {
-	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(id), &ask.Request{Kinds: &ask.Kinds{Of: []wire.ConversationID{id}}})
+	a, err := q.log().Ask(q.ctx(), q.app.ID, u, string(id), &ask.Request{Kinds: &ask.Kinds{Of: []wire.ConversationID{id}}})
 	if err != nil || len(a.Kinds.Kinds) != 1 {
 		return false, false, err
 	}

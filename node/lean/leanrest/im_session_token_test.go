@@ -124,7 +124,10 @@ func TestLM027_Notifications(t *testing.T) {
 	w.do("Ann", &state.SetRole{Conversation: wire.ConversationID(old), User: "Mary", Role: state.RoleManager})
 	w.do("Ann", &state.RemoveMembers{Conversation: wire.ConversationID(old), Users: []wire.UserID{"Jerry"}})
 	w.do("Ann", &state.AddMembers{Conversation: wire.ConversationID(old), Users: []wire.UserID{"Zoe"}})
-	w.do("Ann", &state.CreateConversation{ID: "5a0000000000000000000002", Preset: state.PresetTemporary, Members: []wire.UserID{"Jerry"}})
+	w.do("Ann", &state.CreateConversation{
+		ID: "5a0000000000000000000002", Preset: state.PresetTemporary, Members: []wire.UserID{"Jerry"}, Properties: []state.Property{{Name: "uniqueId", Value: []byte(`"1"`)}},
+	})
+	w.do("Ann", &state.CreateConversation{ID: "native", Preset: state.PresetBasic, Members: []wire.UserID{"Jerry"}}) // hidden from an unsigned login
 
 	jerry := w.open("Jerry")
 	query := fmt.Sprintf("?client_id=Jerry&start_ts=%d", since)

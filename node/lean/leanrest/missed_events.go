@@ -66,7 +66,7 @@ type missed struct {
 // which has the user's joins and leaves. It then reads the logs of the user's current and former conversations.
 func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	var n missed
-	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{UserSince: &ask.UserSince{Since: since}})
+	a, err := q.log().Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{UserSince: &ask.UserSince{Since: since}})
 	if err != nil {
 		return n, err
 	}
@@ -134,7 +134,7 @@ func (n *missed) addUserEntry(e *state.Entry, k ask.Kind) {
 }
 
 func (q *request) kindsOf(all []string) (map[wire.ConversationID]ask.Kind, error) {
-	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID}, all, func(roots []string) *ask.Request {
+	answers, err := frontend.AskEach(q.ctx(), q.log(), frontend.Caller{App: q.app.ID}, all, func(roots []string) *ask.Request {
 		return &ask.Request{Kinds: &ask.Kinds{Of: frontend.ConversationIDs(roots)}}
 	})
 	if err != nil {
@@ -161,7 +161,7 @@ func sortedIDs(conversations map[wire.ConversationID]ask.SinceIn) []string {
 
 // addConversationEvents adds the events from the conversations' logs.
 func (q *request) addConversationEvents(n *missed, u wire.UserID, conversations map[wire.ConversationID]ask.SinceIn, since int64) error {
-	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, sortedIDs(conversations), func(roots []string) *ask.Request {
+	answers, err := frontend.AskEach(q.ctx(), q.log(), frontend.Caller{App: q.app.ID, User: u}, sortedIDs(conversations), func(roots []string) *ask.Request {
 		query := &ask.Since{Since: since}
 		for _, root := range roots {
 			query.Of = append(query.Of, conversations[wire.ConversationID(root)])

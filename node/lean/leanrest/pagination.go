@@ -47,7 +47,7 @@ func listConversations(q *request) (any, error) {
 	}
 	if counted {
 		s.after = nil
-		if answer["count"], err = frontend.Count(q.ctx(), q.host, s.frontendSearch(q)); err != nil {
+		if answer["count"], err = frontend.Count(q.ctx(), q.log(), s.frontendSearch(q)); err != nil {
 			return nil, queryFailed(err)
 		}
 	}

@@ -86,6 +86,9 @@ func pushToMatches(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if q.role != leansign.Master {
+		query = classes.WithoutNativeDevices(query)
+	}
 	return q.storePush(announcement.Order{Where: query})
 }
 

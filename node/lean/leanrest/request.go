@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -34,11 +35,13 @@ type request struct {
 	query    url.Values  // for a GET or DELETE, this includes the fields of the JSON body
 	body     []byte      // JSON, or empty
 
-	sessionUser wire.UserID // the caller, on a route with needSession
-	limitedUser wire.UserID // the user whose rate limits apply; empty for none
-	marks       hooks.Marks // the fields of the body that disable the app's hooks
-	writeOnly   bool        // the caller may change conversations but not read them
-	fileURLs    *legacyURLs // see [request.legacyURLs]
+	sessionUser wire.UserID             // the caller, on a route with needSession
+	unsigned    bool                    // the login of sessionUser was not signed
+	limitedUser wire.UserID             // the user whose rate limits apply; empty for none
+	marks       hooks.Marks             // the fields of the body that disable the app's hooks
+	writeOnly   bool                    // the caller may change conversations but not read them
+	restricted  *frontend.LeanCloudOnly // see [request.log]
+	fileURLs    *legacyURLs             // see [request.legacyURLs]
 }
 
 func (q *request) readBody() error {

@@ -136,6 +136,40 @@ func (h *Host) ProfileName(ctx context.Context, app wire.AppID, user wire.UserID
 	return face.Name, err
 }
 
+// leanCloudOnly returns a view of an app's conversations for queries, without the native ones.
+func (h *Host) leanCloudOnly(app wire.AppID) *frontend.LeanCloudOnly {
+	return frontend.NewLeanCloudOnly(h.Queries(), app, nil)
+}
+
+// LeanCloudUnread implements [push.Node].
+func (h *Host) LeanCloudUnread(ctx context.Context, app wire.AppID, user wire.UserID, limit int) (int, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	count, err := frontend.Unread(ctx, h.leanCloudOnly(app), frontend.Caller{App: app, User: user}, nil, uint64(limit))
+	return min(int(count), limit), err
+}
+
+// IsNative implements [push.Node].
+func (h *Host) IsNative(ctx context.Context, app wire.AppID, id wire.ConversationID) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	view := h.leanCloudOnly(app)
+	err := view.Learn(ctx, id)
+	reaches, _ := view.Reaches(id)
+	return !reaches, err
+}
+
+// BannedFrom implements [push.Node].
+func (h *Host) BannedFrom(ctx context.Context, app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]wire.UserID, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	a, err := h.Queries().Ask(ctx, app, "", string(id), &ask.Request{Listed: &ask.Listed{Conversation: id, List: ask.ListBlocked, Of: users}})
+	if err != nil {
+		return nil, err
+	}
+	return a.Listed.Users, nil
+}
+
 // IsBanned reports whether the app has banned or erased a user.
 func (h *Host) IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
 	return h.Queries().IsBanned(ctx, app, user)

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/push/announcement"
@@ -150,7 +151,7 @@ func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.Push
 	var placeholders map[string]string
 	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // the setting is empty, or was checked when it was set
 	return app.Outlets(&push.Settings{
-		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, Placeholders: placeholders,
+		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, AlwaysNamesSender: auth.IsOn(raw["push.verified_sender"]), Placeholders: placeholders,
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/internal/requests/frontend"
-	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -33,7 +32,7 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	if screened.Command == nil {
 		return c.op.ResponseTo(c.Op, c.req, screened.Result(kernel.Result{})), nil
 	}
-	result, err := shardclient.FindUnique(resolve,
+	result, err := frontend.FindUnique(resolve,
 		func() (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), resolve) },
 		func(id wire.ConversationID) (kernel.Result, error) {
 			create := proto.CloneOf(requested)

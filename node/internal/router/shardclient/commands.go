@@ -2,7 +2,6 @@ package shardclient
 
 import (
 	"context"
-	"math/rand/v2"
 	"time"
 
 	"github.com/quorate/quorate/internal/protocol"
@@ -13,11 +12,6 @@ import (
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
-
-// maxUniqueAttempts limits the lookups of a unique conversation, which is the one conversation for an exact set of
-// members. A lookup returns candidate IDs. The lookup is repeated if all the candidates were deleted or now have
-// different members.
-const maxUniqueAttempts = 8
 
 // SubmitChange proposes an encoded command without waiting. It calls done with the result within [RequestTimeout].
 func (c *Client) SubmitChange(app wire.AppID, change protocol.Change, done func(kernel.Result, error)) {
@@ -106,46 +100,5 @@ func (c *Client) encode(h kernel.Header, command kernel.Command) (protocol.Chang
 // Unique implements [frontend.Log]. It finds or creates the unique conversation for a set of members. That takes two
 // commands, a lookup and a creation. Neither has an idempotency key, because both are harmless to repeat.
 func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
-	h.Token = kernel.Token{}
-	resolve := &state.ResolveUnique{Preset: create.Preset, Members: create.Members, Salt: rand.Uint64()}
-	if h.Actor != "" {
-		resolve.Members = append([]wire.UserID{h.Actor}, create.Members...)
-	}
-	return FindUnique(resolve,
-		func() (kernel.Result, error) { return c.Change(ctx, h, resolve) },
-		func(id wire.ConversationID) (kernel.Result, error) {
-			attempt := *create
-			attempt.ID, attempt.Unique = id, true
-			result, err := c.Change(ctx, h, &attempt)
-			if len(result.Conversations) == 0 {
-				result.Conversations = []wire.ConversationID{id}
-			}
-			return result, err
-		})
-}
-
-// FindUnique looks up the candidate conversation IDs for a set of members, and tries to create each conversation. It
-// skips a candidate that was deleted or has different members. It returns the result for the first candidate that it
-// does not skip, even if that result is a refusal.
-func FindUnique(resolve *state.ResolveUnique, lookUp func() (kernel.Result, error), create func(wire.ConversationID) (kernel.Result, error)) (kernel.Result, error) {
-	for range maxUniqueAttempts {
-		entry, err := lookUp()
-		if err != nil || entry.Refusal != kernel.None {
-			return entry, err
-		}
-		resolve.Drop = nil
-		for _, id := range entry.Conversations {
-			result, err := create(id)
-			if err != nil {
-				return kernel.Result{}, err
-			}
-			switch result.Refusal {
-			case kernel.Gone, kernel.Exists: // deleted, or its members have changed
-				resolve.Drop = append(resolve.Drop, id)
-			default:
-				return result, nil
-			}
-		}
-	}
-	return kernel.Result{}, wire.Errorf(wire.CodeUnavailable, "conversation.create", "the conversation of these members keeps changing: retry")
+	return frontend.Unique(ctx, c, h, create, create.Preset)
 }

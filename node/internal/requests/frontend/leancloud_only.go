@@ -1,0 +1,186 @@
+package frontend
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// UnsignedTag starts the stored tag of a session without a login signature. Such a session therefore never takes a tag
+// from a user who has proven their identity.
+const UnsignedTag = "unsigned:"
+
+const (
+	// maxKnownOrigins bounds the conversations that a [LeanCloudOnly] remembers. Past it, they are looked up again.
+	maxKnownOrigins = 2 * tail.MaxSubscriptions
+	// secondIndex, added to a preset, indexes the unique conversation of members who have a native one too.
+	secondIndex state.Preset = 0x80
+)
+
+// LeanCloudOnly is the [Log] of a caller who has proven no identity: a LeanMessage session without a login signature,
+// or a request with the public app key. To this caller, a native conversation (see [ask.Kind.Native]) does not exist.
+//
+// Every command, query and subscription passes here, so no handler needs a check of its own. A kind of command or query
+// that this type does not know is refused. The check is not in the state machine, because a command cannot carry a new
+// flag until an upgrade is complete.
+//
+// A conversation's origin never changes, so it is looked up once. A failed lookup fails the call.
+//
+// The broadcast log is shared by all services, and may be followed. Its reader must pass each entry's service to
+// [LeanCloudOnly.Reaches]. The same holds for the entries of the user's own log.
+type LeanCloudOnly struct {
+	log Log
+	app wire.AppID
+	run func(task func(ctx context.Context))
+
+	mu      sync.Mutex
+	native  map[wire.ConversationID]bool          // guarded by mu; only conversations that exist
+	waiting map[wire.ConversationID][]func(error) // guarded by mu; bounded by the caller's requests in flight
+}
+
+// NewLeanCloudOnly restricts log for one caller. The function run starts a background task. Only Submit and
+// Signal use it.
+func NewLeanCloudOnly(log Log, app wire.AppID, run func(task func(ctx context.Context))) *LeanCloudOnly {
+	return &LeanCloudOnly{log: log, app: app, run: run, native: map[wire.ConversationID]bool{}}
+}
+
+// originOf returns the conversation that decides about id: the service of a private chat, and otherwise id itself.
+func originOf(id wire.ConversationID) wire.ConversationID {
+	if service, ok := state.ServiceOf(id); ok {
+		return service
+	}
+	return id
+}
+
+// Reaches reports whether the caller may reach a conversation, without a query. Both results are false for one that
+// [LeanCloudOnly.Learn] has not found.
+func (l *LeanCloudOnly) Reaches(id wire.ConversationID) (reaches, known bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	native, known := l.native[originOf(id)]
+	return known && !native, known
+}
+
+func (l *LeanCloudOnly) hides(id wire.ConversationID) bool {
+	reaches, _ := l.Reaches(id)
+	return !reaches
+}
+
+// Learn looks up the conversations whose origin is not known yet.
+func (l *LeanCloudOnly) Learn(ctx context.Context, ids ...wire.ConversationID) error {
+	var unknown []string
+	l.mu.Lock()
+	if len(l.native) > maxKnownOrigins {
+		clear(l.native)
+	}
+	for _, id := range ids {
+		if _, known := l.native[originOf(id)]; !known && id != state.BroadcastLog {
+			unknown = append(unknown, string(originOf(id)))
+		}
+	}
+	l.mu.Unlock()
+	if len(unknown) == 0 {
+		return nil
+	}
+	slices.Sort(unknown)
+	answers, err := AskEach(ctx, l.log, Caller{App: l.app}, slices.Compact(unknown), func(roots []string) *ask.Request {
+		return &ask.Request{Kinds: &ask.Kinds{Of: ConversationIDs(roots)}}
+	})
+	if err != nil {
+		return err
+	}
+	for _, a := range answers {
+		for _, k := range a.Kinds.Kinds {
+			l.note(k.Conversation, k.Native)
+		}
+	}
+	return nil
+}
+
+func (l *LeanCloudOnly) note(id wire.ConversationID, native bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.native[id] = native
+}
+
+// check refuses a conversation that is out of reach as if it did not exist.
+func (l *LeanCloudOnly) check(ctx context.Context, id wire.ConversationID) error {
+	if err := l.Learn(ctx, id); err != nil || !l.hides(id) {
+		return err
+	}
+	return &kernel.RefusedError{Refusal: kernel.NotFound}
+}
+
+// checkThen calls next with the result of check, and does not block. Calls for one conversation keep their order.
+func (l *LeanCloudOnly) checkThen(id wire.ConversationID, next func(error)) {
+	l.mu.Lock()
+	native, known := l.native[originOf(id)]
+	queue, busy := l.waiting[id]
+	if known && !native && !busy {
+		l.mu.Unlock()
+		next(nil)
+		return
+	}
+	if l.waiting == nil {
+		l.waiting = map[wire.ConversationID][]func(error){}
+	}
+	l.waiting[id] = append(queue, next)
+	l.mu.Unlock()
+	if busy {
+		return
+	}
+	l.run(func(ctx context.Context) {
+		for some := l.takeWaiting(id); len(some) > 0; some = l.takeWaiting(id) {
+			err := l.check(ctx, id)
+			for _, next := range some {
+				next(err)
+			}
+		}
+	})
+}
+
+// takeWaiting empties a conversation's queue. If it was empty already, the next call of checkThen starts a new task.
+func (l *LeanCloudOnly) takeWaiting(id wire.ConversationID) []func(error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	queue := l.waiting[id]
+	if len(queue) == 0 {
+		delete(l.waiting, id)
+	} else {
+		l.waiting[id] = nil
+	}
+	return queue
+}
+
+// Signal implements [Log].
+func (l *LeanCloudOnly) Signal(s Signal, done func(error)) {
+	l.checkThen(s.Conversation, func(err error) {
+		if err != nil {
+			done(err)
+			return
+		}
+		l.log.Signal(s, done)
+	})
+}
+
+// Follow implements [Log]. It does not wait for a lookup, so call [LeanCloudOnly.Learn] first.
+func (l *LeanCloudOnly) Follow(r tail.Request) (*tail.Subscription, error) {
+	if id := r.Log.Conversation; id != "" && id != state.BroadcastLog && l.hides(id) {
+		return nil, &kernel.RefusedError{Refusal: kernel.NotFound}
+	}
+	return l.log.Follow(r)
+}
+
+// Unfollow implements [Log].
+func (l *LeanCloudOnly) Unfollow(s *tail.Subscription) { l.log.Unfollow(s) }
+
+// Divide implements [Log].
+func (l *LeanCloudOnly) Divide(app wire.AppID, roots []string) [][]string {
+	return l.log.Divide(app, roots)
+}
