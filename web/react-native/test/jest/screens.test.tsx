@@ -658,7 +658,10 @@ describe("the phone", () => {
 
   test("stops notifications when it signs out with a refused token, or says that it cannot", async () => {
     let signOut = () => Promise.resolve();
-    const Spy = () => void (signOut = useSignOut());
+    const Spy = () => {
+      signOut = useSignOut();
+      return <Text>Leave</Text>;
+    };
     const unregistered: string[] = [];
     let ok = false;
     const fetch: Fetch = (url, { body }) => {
@@ -674,6 +677,7 @@ describe("the phone", () => {
       { options: { ...options, token, fetch, WebSocket } },
       <Spy />,
     );
+    await sees("Leave");
     await expect(signOut()).rejects.toThrow("may still get push");
     ok = true;
     await signOut();
