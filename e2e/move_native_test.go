@@ -81,7 +81,7 @@ func TestFetchFromAClusterWidensNothing(t *testing.T) {
 
 	to.expect(false, "app set conversation.join=invited leanmessage.private-queries=on", "app", "import", from.dir)
 	to.serverAPI("not_found", "history", `{"conversation":%q}`, chat)
-	to.expect(true, "", "app", "harden")
+	to.expect(true, "", "app", "set", "conversation.join=invited", "leanmessage.private-queries=on")
 	to.expect(true, "", "app", "import", from.dir)
 	to.serverAPI("for all", "history", `{"as_user":"bob","conversation":%q}`, chat)
 	to.serverAPI("not_member", "add_members", `{"as_user":"dan","conversation":%q,"users":["dan"]}`, chat)
