@@ -43,6 +43,10 @@ func (n *Node) newDelivery() {
 		Meta: n.meta, Tracer: n.env.Tracer, Wall: n.env.Wall, HasHooks: afterHooks.Enabled, CallHook: afterHooks.Call,
 		Sinks:  func(t *cluster.Table) map[wire.AppID][]eventsink.Sink { return n.sinks(t, webhooks, reporters) },
 		Router: func() *route.Router { return n.router },
+		Muted: func(id wire.AppID) bool {
+			app, ok := n.meta.Table().App(id)
+			return ok && appsettings.Muted(app.Settings)
+		},
 		Call: func(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 			return n.mux.Call(ctx, to, method, body)
 		},

@@ -31,7 +31,7 @@ func (m *Manifest) CheckFiles() error {
 // A bucket that fails must not prevent the backup of all messages. So an unreadable file keeps its content from the
 // previous backup, or is marked as lost, and [Manifest.CheckFiles] reports it.
 func (c *creation) copyBucketFiles(ctx context.Context, from Source, known map[files.Place]File) error {
-	failures, lost := map[string]int{}, 0
+	failures := map[string]int{}
 	for i := range c.m.Files {
 		f := &c.m.Files[i]
 		if f.Bucket == "" {
@@ -49,15 +49,25 @@ func (c *creation) copyBucketFiles(ctx context.Context, from Source, known map[f
 		if had {
 			f.Sum, f.Size, f.Parts, f.Row = old.Sum, old.Size, old.Parts, old.Row
 			c.m.Bytes += f.Size
-		} else if f.Lost = true; f.Row != 0 {
+		}
+		f.Lost = !had
+	}
+	c.reportLost()
+	return nil
+}
+
+// reportLost counts the files that their buckets have not supplied, and drops those that were not uploaded yet.
+func (c *creation) reportLost() {
+	c.m.Files = slices.DeleteFunc(c.m.Files, func(f File) bool { return f.Lost && f.Bucket != "" && f.Row == 0 })
+	lost := 0
+	for _, f := range c.m.Files {
+		if f.Lost && f.Bucket != "" {
 			lost++
 		}
 	}
-	c.m.Files = slices.DeleteFunc(c.m.Files, func(f File) bool { return f.Lost && f.Bucket != "" && f.Row == 0 }) // not uploaded yet
 	if lost > 0 {
 		c.opts.Say("%d files are not in the backup, because they could not be read from their bucket", lost)
 	}
-	return nil
 }
 
 // copyBucketFile stores one file, and reports whether the bucket has supplied it. It counts the bucket's failures.

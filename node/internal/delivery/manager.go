@@ -8,7 +8,6 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/internal/router/peer"
@@ -30,6 +29,8 @@ type Options struct {
 	// changed. CallHook calls one after-hook.
 	HasHooks func(wire.AppID) bool
 	CallHook func(context.Context, wire.AppID, *document.Event) error
+	// Muted reports whether all events of an app must wait.
+	Muted func(wire.AppID) bool
 
 	// The manager is created before the replicas and the router, so it gets functions that return them.
 	// [Manager.NewShard] calls neither.
@@ -75,7 +76,7 @@ func (m *Manager) Run(ctx context.Context) error {
 // NewShard creates the [Shard] that delivers the events of a replica. It is called while the replica is being opened.
 func (m *Manager) NewShard(st *state.State, logger *slog.Logger) *Shard {
 	conversations := NewConversations(st, ConversationOptions{
-		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor, Muted: m.muted,
+		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor, Muted: m.opts.Muted,
 	})
 	conversations.Want(m.current())
 	return &Shard{Conversations: conversations, Hooks: newHookQueue(st.Documents, hookOptions{
@@ -85,11 +86,6 @@ func (m *Manager) NewShard(st *state.State, logger *slog.Logger) *Shard {
 			return err
 		},
 	})}
-}
-
-func (m *Manager) muted(id wire.AppID) bool {
-	app, ok := m.opts.Meta.Table().App(id)
-	return ok && appsettings.Muted(app.Settings)
 }
 
 // Start makes a shard deliver its events whenever its replica leads.
@@ -130,7 +126,7 @@ func (m *Manager) update() {
 	sinks := m.current()
 	var hookApps []wire.AppID
 	for _, app := range m.opts.Meta.Table().Apps() {
-		if m.opts.HasHooks(app.ID) && !appsettings.Muted(app.Settings) {
+		if m.opts.HasHooks(app.ID) && !m.opts.Muted(app.ID) {
 			hookApps = append(hookApps, app.ID)
 		}
 	}
