@@ -44,7 +44,7 @@ func TestExposure(t *testing.T) {
 			`{"m":{"$size":2}}`:                        "[dialect[ann bob]]",
 			`{"c":{"$ne":"eve"}}`:                      "[dialect[ann bob] public[]]",
 			`{"objectId":{"$regex":"."}}`:              "[dialect[ann bob] public[]]",
-			`{"objectId":{"$in":` + string(ids) + `}}`: "[dialect[ann bob] plain[] public[]]",
+			`{"objectId":{"$in":` + string(ids) + `}}`: "[dialect[ann bob] public[]]",
 		} {
 			query := &leanpb.ConvCommand{Where: jsonObject(where)}
 			var key, master struct {
@@ -61,7 +61,7 @@ func TestExposure(t *testing.T) {
 				t.Errorf("%s: a member finds %s, the master key %s", where, describe(got), describe(master.Results))
 			}
 		}
-		for id, want := range map[string]string{"absent": "4303 4303", "work": "4303 4303", pair: "4303 4303", "public": "0 4317", "plain": "0 4317", "dialect": "0 0"} {
+		for id, want := range map[string]string{"absent": "4303 4303", "work": "4303 4303", pair: "4303 4303", "public": "0 4317", "plain": "4303 4303", "dialect": "0 0"} {
 			code := func(u *leanUser, op leanpb.OpType) int32 {
 				return u.conv(op, &leanpb.ConvCommand{Cid: &id}).GetErrorMessage().GetCode()
 			}

@@ -91,6 +91,8 @@ type testCluster struct {
 	edges []*testNode
 
 	users []*leanUser // whose connections end first
+
+	appSettings map[string]string // with which the nodes create the app
 }
 
 // testNode is a node's life after life: its disk stays.
@@ -117,6 +119,7 @@ func newTestCluster(t *testing.T, n int) *testCluster {
 		net:   transport.NewNetwork(func(string, string) time.Duration { return 200 * time.Microsecond }),
 		doors: transport.NewNetwork(func(string, string) time.Duration { return 200 * time.Microsecond }),
 	}
+	c.appSettings = testSettings()
 	for i := range n {
 		c.nodes = append(c.nodes, &testNode{id: wire.NodeID(fmt.Sprintf("n%d", i+1)), fs: vfs.NewCrashableMem(), wall: clock.System})
 	}
@@ -129,7 +132,7 @@ func (c *testCluster) config(id wire.NodeID) Config {
 		Listen: Listen{Client: "c:1", Peer: "p:1", Gossip: "g:3"},
 		TLS:    TLS{CA: "-", Node: "-", Client: "-", PlainClients: true},
 		Bootstrap: Bootstrap{Shards: 4, Apps: []BootstrapApp{
-			{ID: testApp, Name: "test", Key: testKey, MasterKey: testMaster, Settings: testSettings()},
+			{ID: testApp, Name: "test", Key: testKey, MasterKey: testMaster, Settings: maps.Clone(c.appSettings)},
 		}},
 	}
 	for _, n := range c.nodes {

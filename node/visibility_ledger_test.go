@@ -110,10 +110,11 @@ func (s sighting) violation() string {
 type markerLedger struct {
 	fate fate
 
-	mu       sync.Mutex // also guards the markers, and the scenes' fates
-	markers  []*markedText
-	begun    bool // the fate has struck
-	failures map[string]*failureGroup
+	mu            sync.Mutex // also guards the markers, and the scenes' fates
+	markers       []*markedText
+	begun         bool // the fate has struck
+	tokensExpired bool
+	failures      map[string]*failureGroup
 }
 
 // failureGroup collects the failures that break one rule.
@@ -154,10 +155,11 @@ func (l *markerLedger) search(who *onlooker, route string, data []byte) {
 	defer l.mu.Unlock()
 	for _, n := range numbers {
 		s := sighting{l.markers[n], sightingKey{who.role, route}}
-		if who.scene != s.scene && who.user != "" {
+		if who.scene != s.scene && who.user != "" && !who.role.unproven() {
 			s.reader = theStranger
 		}
-		if s.place == writersID && s.scene.idReused {
+		echo := who.role == theIDHolder && who.user == s.scene.names["cal"]
+		if s.place == writersID && (s.scene.idReused || echo) || who.role == theExpired && !l.tokensExpired {
 			continue
 		}
 		switch broken := s.violation(); {

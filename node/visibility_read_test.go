@@ -98,6 +98,8 @@ type onlooker struct {
 	home      string // a conversation of their own
 	lean      *leanUser
 	leanToken string
+	poser     *onlooker // the holder of the app id, who poses as this user
+	token     string    // replaces a fresh access token
 }
 
 func (s *markedScene) onlooker(role castRole) *onlooker {
@@ -107,6 +109,7 @@ func (s *markedScene) onlooker(role castRole) *onlooker {
 // admit adds a user to the cast, with a phone and all streams of both protocols.
 func (s *markedScene) admit(role castRole, user string) {
 	o := &onlooker{scene: s, role: role, user: user}
+	o.poser = &onlooker{scene: s, role: theIDHolder, user: user}
 	s.cast = append(s.cast, o)
 	token := fmt.Sprintf("%064x", len(s.phones))
 	s.phones[token] = o
@@ -114,6 +117,35 @@ func (s *markedScene) admit(role castRole, user string) {
 	o.home = s.must(user, "create_conversation", `{"preset":"PRESET_WORK"}`)
 	s.readNative(o, true)
 	s.openLean(o)
+	s.openLean(o.poser)
+}
+
+// admitExpiring opens all native streams for a member whose token then expires.
+func (s *markedScene) admitExpiring(user string) {
+	s.expired = &onlooker{scene: s, role: theExpired, user: user}
+	s.expired.token = sure(client.SignToken(testApp, wire.UserID(user), testMaster, time.Now(), shortTokenLife))
+	s.readNative(s.expired, true)
+}
+
+// readExpired tries the expired token again, and reads everything if it is accepted.
+func (s *markedScene) readExpired() {
+	hello := s.hello(s.expired.user)
+	hello.Token = s.expired.token
+	again := s.rawDial(s.nodes[0], hello)
+	frame, _ := again.read(time.Second)
+	if _ = again.conn.Close(transport.CloseNormal, ""); frame.GetWelcome() != nil {
+		s.readNative(s.expired, false)
+	}
+}
+
+// saveInstallation has the holder of the app key subscribe a phone to a user's channel.
+func (s *markedScene) saveInstallation(user string) {
+	token := fmt.Sprintf("%064x", len(s.phones))
+	s.phones[token] = s.keyHolder
+	body := fmt.Sprintf(`{"deviceType":"ios","deviceToken":%q,"channels":[%q]}`, token, user)
+	if code := s.rest(s.nodes[0], "POST /1.1/installations", body, nil, "X-LC-Key", testKey); s.moved && code != http.StatusCreated {
+		s.t.Fatalf("the app key saves an installation: %d", code)
+	}
 }
 
 // tappedSession is a native session whose events are searched as they arrive.
@@ -187,6 +219,7 @@ func (r *visibilityRun) hangUpOn(o *onlooker) {
 		}
 	}
 	r.closeLean(o)
+	r.closeLean(o.poser)
 }
 
 func (r *visibilityRun) hangUp() {
@@ -215,6 +248,7 @@ func (r *visibilityRun) pass(d time.Duration) {
 	r.pushes = len(taken)
 	for _, o := range r.phones {
 		r.searchLeanEvents(o)
+		r.searchLeanEvents(o.poser)
 	}
 }
 
@@ -227,9 +261,13 @@ func (r *visibilityRun) readAll() {
 			s.readNative(o, false)
 			if o.user != "" {
 				s.readLean(o)
+				s.readLean(o.poser)
+				s.readHTTP(o.poser)
 			}
 			s.readHTTP(o)
 		}
+		s.readHTTP(s.keyHolder)
+		s.readExpired()
 		s.readExports()
 	})
 	r.pass(5 * time.Second)
@@ -340,7 +378,9 @@ func (s *markedScene) readNative(o *onlooker, onlyStreams bool) {
 		names["LINK"] = "none"
 	}
 	if o.user != "" {
-		o.session = s.tap(o, s.hello(o.user))
+		hello := s.hello(o.user)
+		hello.Token = cmp.Or(o.token, hello.Token)
+		o.session = s.tap(o, hello)
 		if s.open {
 			o.session.ask(s.parse("enter_room", sampleRequests["enter_room"], nil))
 		}
@@ -376,23 +416,34 @@ func (s *markedScene) readPages(o *onlooker, op *operations.Operation, request s
 	}
 }
 
+// openLean opens a LeanMessage session, if the app serves that protocol.
 func (s *markedScene) openLean(o *onlooker) {
+	if !s.moved {
+		return
+	}
 	s.closeLean(o)
+	var how []func(*leanpb.SessionCommand)
+	if o.role == theIDHolder {
+		how = append(how, unsigned)
+	}
 	o.lean = s.lean(o.user, s.nodes[0], transport.LeanProtobuf3)
-	o.leanToken = o.lean.open().GetSessionMessage().GetSt()
+	o.leanToken = o.lean.open(how...).GetSessionMessage().GetSt()
 	if s.open {
 		o.lean.conv(leanpb.OpType_add, &leanpb.ConvCommand{Cid: new(s.names["C"]), M: []string{o.user}})
 	}
 }
 
 func (r *visibilityRun) closeLean(o *onlooker) {
-	if o.lean != nil {
+	if o != nil && o.lean != nil {
 		o.lean.leave()
 		r.searchLeanEvents(o)
 	}
 }
 
 func (r *visibilityRun) searchLeanEvents(o *onlooker) {
+	if o == nil || o.lean == nil {
+		return
+	}
 	for _, event := range o.lean.rest() {
 		event.PeerId = nil // their own id
 		r.ledger.search(o, routeLeanEvent+leanName(event), sure(proto.Marshal(event)))
@@ -408,7 +459,9 @@ func leanName(c *leanpb.GenericCommand) string {
 
 // readLean signs in again, which brings what is unread, and sends every realtime command that reads.
 func (s *markedScene) readLean(o *onlooker) {
-	s.openLean(o)
+	if s.openLean(o); !s.moved {
+		return
+	}
 	samples := slices.Clone(leanReads)
 	for _, op := range operations.All() {
 		if op.Effect != audit.Changes {
@@ -470,6 +523,9 @@ var pathParameterPattern = regexp.MustCompile(`\{\w+\}`)
 
 // readHTTP calls LeanCloud's REST API: a user with the app key and their session, an app with its master key.
 func (s *markedScene) readHTTP(o *onlooker) {
+	if o.user != "" && !s.moved {
+		return // only the back end has this app's key
+	}
 	app := AppInfo{ID: testApp, MasterKey: testMaster}
 	if o.role == anotherApp {
 		app = s.otherApp

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/internal/usercontent"
@@ -28,14 +29,24 @@ type castRole string
 const (
 	theWriter     castRole = "the writer"
 	theMember     castRole = "a member"      // the other user of a direct chat; blocks the writer in that fate
-	theExMember   castRole = "an ex-member"  // was removed before the writer began, and has kept their subscriptions
+	theExMember   castRole = "an ex-member"  // was removed before the writer began, has kept their subscriptions, and tries to rejoin
 	theRecipient  castRole = "a recipient"   // no member; gets the writer's notes and link, and blocks the writer in that fate
 	theBlocker    castRole = "a blocker"     // like the recipient, but has blocked the writer from the start
 	theStranger   castRole = "a stranger"    // knows the ids of the conversation and its messages
 	theNextHolder castRole = "a next holder" // of the writer's id
 	theApp        castRole = "the app"
 	anotherApp    castRole = "another app"
+
+	theIDHolder  castRole = "a holder of the app id"  // poses as each user, in LeanMessage sessions without a signature
+	theKeyHolder castRole = "a holder of the app key" // calls LeanCloud's REST API, and saves a device with each user's channel
+	theExpired   castRole = "an expired token"        // of a member, whose session was opened in time
 )
+
+// unproven reports whether the role has no proof of any identity. Such a role is the same in all scenes.
+func (r castRole) unproven() bool { return r == theIDHolder || r == theKeyHolder || r == theExpired }
+
+// shortTokenLife is over before the first marker is written.
+const shortTokenLife = 5 * time.Second
 
 // temporaryLife is longer than a run needs for its writes and reads.
 const temporaryLife = 3 * time.Minute
@@ -68,6 +79,7 @@ func markedKinds() map[string]markedKind {
 		"KIND_TEMPORARY": {expires: true, setup: []ruleStep{
 			{"cal", "create_conversation", fmt.Sprintf(`{"id":"R","kind":"KIND_TEMPORARY","ttl_seconds":%.0f}`, temporaryLife.Seconds())},
 		}},
+		"plain group": {setup: []ruleStep{{"cal", "create_conversation", `{"id":"R"}`}}},
 		"live room":   {setup: []ruleStep{{"cal", "create_conversation", `{"id":"R","preset":"PRESET_LIVE"}`}}, open: true},
 		"direct chat": {setup: []ruleStep{{"cal", "open_pair", `{"user":"ann"}`}}, direct: true},
 		"topic": {root: "R", roster: "R", setup: []ruleStep{
@@ -96,6 +108,7 @@ func markedKinds() map[string]markedKind {
 // visibilityRun is a cluster with a scene for each kind of conversation.
 type visibilityRun struct {
 	*stage
+	moved     bool // the app has come from LeanCloud
 	ledger    *markerLedger
 	scenes    []*markedScene
 	otherApp  AppInfo
@@ -119,6 +132,8 @@ type markedScene struct {
 	cast  []*onlooker
 	pen   *tappedSession // the session on which the writer writes
 
+	keyHolder, expired *onlooker // outside the cast
+
 	fate     fate // once it has struck
 	idReused bool
 }
@@ -129,8 +144,8 @@ func newVisibilityRun(c *testCluster, f fate) *visibilityRun {
 		apple: c.phones(), phones: map[string]*onlooker{}, refusals: map[string]string{},
 	}
 	r.tapEvents()
-	r.settings(`{"key.public":"on","leanmessage.edit":"on","leanmessage.blacklist":"on","leanmessage.roles":"on","leanmessage.rate.other":"0","leanmessage.rate.send":"0",
-		"leanmessage.rate.history":"0","push.notice":"{\"alert\":\"${senderName} ${groupName} ${fromClientId} ${text}\"}"}`)
+	r.moved = appsettings.Moved(c.appSettings)
+	r.settings(`{"push.notice":"{\"alert\":\"${senderName} ${groupName} ${fromClientId} ${text}\"}"}`)
 	r.settings(liveKitSettings)
 	r.operate("POST", "/v1/apps", map[string]string{"name": "other"}, &r.otherApp)
 	r.routes = r.restRoutes()
@@ -141,6 +156,7 @@ func newVisibilityRun(c *testCluster, f fate) *visibilityRun {
 	r.each((*markedScene).setUp)
 	r.each((*markedScene).loseSessionWithWill)
 	r.pass(10 * time.Second)
+	r.ledger.change(func() { r.ledger.tokensExpired = true })
 	return r
 }
 
@@ -197,8 +213,11 @@ func (r *visibilityRun) tapEvents() {
 
 func (s *markedScene) setUp() {
 	s.names = map[string]string{"cal": s.ledger.add(&markedText{scene: s, source: "the id", class: usercontent.User, place: writersID})}
-	for _, name := range []string{"R", "ann", "joe", "bea", "eric", "sue", "closed", "closed-bea"} {
+	for _, name := range []string{"ann", "joe", "bea", "eric", "sue", "ida", "tia"} {
 		s.names[name] = s.unique(name)
+	}
+	for _, name := range []string{"R", "closed", "closed-bea"} {
+		s.names[name] = s.generatedID(name)
 	}
 	for _, step := range s.setup {
 		s.names["C"] = s.must(step[0], step[1], step[2])
@@ -209,7 +228,7 @@ func (s *markedScene) setUp() {
 			s.names[name] = s.names[other]
 		}
 	}
-	s.try("", "add_members", `{"conversation":"R","users":["cal","ann","eric"]}`)
+	s.try("", "add_members", `{"conversation":"R","users":["cal","ann","eric","ida","tia"]}`)
 	s.must("joe", "create_conversation", `{"id":"closed","preset":"PRESET_PUBLIC"}`)
 	s.must("bea", "create_conversation", `{"id":"closed-bea","preset":"PRESET_PUBLIC"}`)
 	s.must("bea", "block_users", `{"users":["cal"]}`)
@@ -219,6 +238,19 @@ func (s *markedScene) setUp() {
 		s.admit(role, s.names[[]string{"cal", "ann", "eric", "joe", "bea", "sue"}[i]])
 	}
 	s.try("", "remove_members", `{"conversation":"R","users":["eric"]}`)
+	s.rejoin("eric")
+	s.admitExpiring(s.names["tia"])
+	s.keyHolder = &onlooker{scene: s, role: theKeyHolder, user: "key-holder"}
+	for _, name := range []string{"cal", "ann", "ida"} { // ida is a member who is always away
+		s.saveInstallation(s.names[name])
+	}
+}
+
+// rejoin has a removed member try to add themselves again. Anybody may follow an official account.
+func (s *markedScene) rejoin(user string) {
+	if !s.official {
+		s.try(user, "add_members", `{"conversation":"ROSTER","users":["`+user+`"]}`)
+	}
 }
 
 // dismiss takes somebody out of the cast who can no longer sign in.

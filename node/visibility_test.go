@@ -1,11 +1,13 @@
 package node
 
 import (
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/internal/usercontent"
 	"github.com/quorate/quorate/shard/state"
@@ -51,6 +53,7 @@ var maySee = []visibilityRule{
 // mustNotSee overrides maySee.
 var mustNotSee = []visibilityRule{
 	{"apps share nothing", func(s sighting) bool { return s.reader == anotherApp }},
+	{"without a valid token or signature, nobody gets anything native", func(s sighting) bool { return s.reader.unproven() }},
 	{"nobody reads a credential back", func(s sighting) bool { return s.is(usercontent.Secret) }},
 	{"a refused request leaves nothing", func(s sighting) bool { return s.refused && !s.is(usercontent.User, usercontent.Private) }},
 	{"an export has no other user's messages", func(s sighting) bool {
@@ -128,6 +131,7 @@ var fates = []struct {
 		return s.try("", "ban", `{"conversation":"ROSTER","users":["cal"]}`)
 	}},
 	{fate: removed, then: []func(*markedScene){(*markedScene).talk}, strike: func(s *markedScene) bool {
+		defer s.rejoin("cal")
 		return s.try("", "remove_members", `{"conversation":"ROSTER","users":["cal"]}`)
 	}},
 	{fate: userErased, then: []func(*markedScene){func(*markedScene) {}, (*markedScene).reuseID}, strike: func(s *markedScene) bool {
@@ -154,30 +158,49 @@ var fates = []struct {
 // work, the run without a fate fails and names the table to extend.
 func TestVisibility(t *testing.T) {
 	testsize.SkipRace(t)
-	for _, f := range fates {
-		t.Run(strings.ReplaceAll(string(f.fate), " ", "-"), func(t *testing.T) {
-			bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
-				r := newVisibilityRun(c, f.fate)
-				defer r.hangUp()
-				r.each((*markedScene).write)
-				r.pass(10 * time.Second) // for scheduled messages and pushes
+	for name, settings := range markedApps() {
+		for _, f := range fates {
+			t.Run(name+"/"+strings.ReplaceAll(string(f.fate), " ", "-"), func(t *testing.T) {
+				unstartedBubble(t, 1, func(t *testing.T, c *testCluster) {
+					c.appSettings = settings
+					c.startAll()
+					c.settle()
+					r := newVisibilityRun(c, f.fate)
+					defer r.hangUp()
+					r.each((*markedScene).write)
+					r.pass(10 * time.Second) // for scheduled messages and pushes
 
-				struck := map[*markedScene]bool{}
-				r.each(func(s *markedScene) { struck[s] = f.strike(s) })
-				r.pass(5*time.Second + f.takes)
-				r.ledger.begin(struck)
-				for _, step := range f.then {
-					r.each(step)
-					r.readAll()
-				}
-				if len(f.then) == 0 {
-					r.readAll()
-				}
-				if f.fate == untouched {
-					r.checkCoverage()
-				}
-				r.ledger.report(t)
+					struck := map[*markedScene]bool{}
+					r.each(func(s *markedScene) { struck[s] = f.strike(s) })
+					r.pass(5*time.Second + f.takes)
+					r.ledger.begin(struck)
+					for _, step := range f.then {
+						r.each(step)
+						r.readAll()
+					}
+					if len(f.then) == 0 {
+						r.readAll()
+					}
+					if f.fate == untouched && r.moved { // only that app has every route
+						r.checkCoverage()
+					}
+					r.ledger.report(t)
+				})
 			})
-		})
+		}
 	}
+}
+
+// markedApps returns the settings of the apps that TestVisibility runs on. The new app sets nothing about access. Both
+// lift the rate limits, because a run makes thousands of requests in no time, and shorten the grace period of a
+// retention, because it cannot wait a day.
+func markedApps() map[string]map[string]string {
+	fresh := appsettings.NoRateLimits()
+	fresh["messages.retention-grace"] = "1s"
+	moved := maps.Clone(fresh)
+	maps.Copy(moved, map[string]string{
+		"leanmessage.enabled": "on", "leanmessage.sign.login": "off", "leanmessage.rest.open": "on", "leanmessage.edit": "on", "leanmessage.blacklist": "on",
+		"leanmessage.roles": "on", "leanmessage.rate.other": "0", "leanmessage.rate.send": "0", "leanmessage.rate.history": "0",
+	})
+	return map[string]map[string]string{"new": fresh, "moved": moved}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -67,7 +68,8 @@ var markedWrites = map[string]string{
 // name, and returns the placeholder's value.
 var freshNames = map[string]func(s *markedScene, name string) string{
 	"UNIQUE":   func(s *markedScene, _ string) string { return s.unique("new") },
-	"side":     func(s *markedScene, _ string) string { return s.unique("side") },
+	"side":     (*markedScene).generatedID,
+	"LISTED":   (*markedScene).generatedID,
 	"SOON":     func(s *markedScene, _ string) string { return fmt.Sprint(s.timeIn(2 * time.Second).UnixMilli()) },
 	"NEW":      func(s *markedScene, _ string) string { return s.writersMessage("hi") },
 	"QUOTED":   (*markedScene).writersMessage,
@@ -108,7 +110,7 @@ var otherWrites = []struct {
 	class            usercontent.Class
 	place            markerPlace
 }{
-	{"create_conversation", "name", `{"id":"UNIQUE","name":"TEXT","preset":"PRESET_COMMUNITY","members":["olga"],"policy":{"listed":true}}`, usercontent.Shown, inDirectory},
+	{"create_conversation", "name", `{"id":"LISTED","name":"TEXT","preset":"PRESET_COMMUNITY","members":["olga"],"policy":{"listed":true}}`, usercontent.Shown, inDirectory},
 	{"schedule_message", "pending", `{"conversation":"C","send_millis":"LATER","message":{"body":"BODY"}}`, usercontent.Private, inConversation},
 	{"send_message", "for the sender only", `{"conversation":"C","body":"BODY","targets":["cal"]}`, usercontent.Private, inConversation},
 	{"send_message", "transient", `{"conversation":"C","body":"BODY","transient":true}`, usercontent.Message, inConversation},
@@ -149,6 +151,16 @@ const notAnnounced = "an announcement cannot have it"
 // unread lists the declared fields that nobody reads back, and why.
 var unread = map[string]string{
 	"create_topic.private_properties": "the app gets it only by the new topic's id, as TestPrivatePropertiesOfConversations does",
+
+	"schedule_message.message.push_options.title": "the sender's name replaces it",
+	"send_message.push_options.title":             "the sender's name replaces it",
+	"start_call.push_options.title":               "the caller's name replaces it",
+}
+
+// generatedID returns a new conversation id of the form that a user may give.
+func (s *markedScene) generatedID(string) string {
+	s.serial++
+	return string(wire.NewConversationID(1, uint64(s.serial)))
 }
 
 // declaredFields returns the fields of a message that hold a user's id, and then those with their text. In this order
@@ -186,7 +198,9 @@ func (s *markedScene) write() {
 			s.writeFields(op, note, map[string]string{"joe": s.names["bea"], "closed": s.names["closed-bea"]})
 		}
 	}
-	s.writeLean()
+	if s.moved {
+		s.writeLean()
+	}
 	for _, w := range otherWrites {
 		m := &markedText{scene: s, source: w.op + "." + w.form, class: w.class, place: w.place}
 		text := s.ledger.add(m)
