@@ -98,7 +98,6 @@ type finder struct {
 	deadline  time.Time // the search's deadline
 	found     []candidate
 	indexFull bool // there was not enough memory for an index
-	byID      bool // the condition restricts the search to specific IDs
 
 	scanned, matched int // how many conversations were examined, and how many of them matched
 }
@@ -131,7 +130,6 @@ func (f *finder) run() (*Matches, error) {
 	if err != nil {
 		return nil, &wire.Error{Code: wire.CodeInvalid, Text: err.Error(), Err: err}
 	}
-	f.byID = f.query.Plan("").ByID
 	f.deadline = time.Now().Add(findTime(f.user == ""))
 	for {
 		f.found, f.scanned, f.matched = f.found[:0], 0, 0

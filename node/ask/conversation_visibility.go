@@ -25,5 +25,5 @@ func (f *finder) redact(c *state.ConversationDetail) (visible bool, err error) {
 	if exposure != state.ExposureFull {
 		c.Members, c.LastMessage = nil, 0
 	}
-	return exposure <= state.ExposureListed || exposure == state.ExposureUnlisted && f.byID, nil
+	return exposure <= state.ExposureListed, nil
 }

@@ -13,9 +13,7 @@ const (
 	ExposureFull Exposure = iota
 	// ExposureListed means that any query finds the conversation, but not its members.
 	ExposureListed
-	// ExposureUnlisted means that only a query by id finds the conversation, and that the result omits its members.
-	// Anybody who has the id can join.
-	ExposureUnlisted
+	_ // nodes send these numbers to each other
 	// ExposurePrivate means that no query finds the conversation.
 	ExposurePrivate
 )
@@ -28,8 +26,6 @@ func (p *Policy) Exposure() Exposure {
 		return ExposureFull
 	case findable:
 		return ExposureListed
-	case p.Join == WhoAnyone && p.Charter == nil:
-		return ExposureUnlisted
 	default:
 		return ExposurePrivate
 	}
