@@ -96,7 +96,7 @@ func TestLM005_TagsAcrossNodes(t *testing.T) {
 func TestLM007_ADeviceWithoutAName(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		nameless := func(m *leanpb.SessionCommand) { m.DeviceId, m.Tag, m.R = nil, new("mobile"), new(true) }
-		first := c.session("tom", c.nodes[0], nameless)
+		first := c.session("tom", c.nodes[0], nameless, unsigned)
 		if refused := c.tryOpen("tom", c.nodes[1], nameless); refused.GetErrorMessage().GetCode() != leanmessage.CodeSessionConflict {
 			t.Errorf("another device comes for the tag: %v", refused)
 		}

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"encoding/json"
 	"net/http"
 	"strings"
@@ -125,10 +124,12 @@ func TestPushChannelReachesAndroid(t *testing.T) {
 		s.ok(tom.SetDevice(s.ctx, client.Device{ID: "pixel", Service: "fcm", Token: "00ff"}))
 		s.ok(tom.Close())
 		id := ann.group("tea", client.Work, "tom")
-		for i, channel := range []string{"bell", ""} {
-			ann.send(id, client.Draft{Body: []byte("hi"), PushOptions: &client.PushOptions{Channel: channel}})
+		app := s.user("")
+		defer func() { _ = app.Close() }()
+		for i, sender := range []*actor{app, ann} { // only the app chooses a channel
+			sender.send(id, client.Draft{Body: []byte("hi"), PushOptions: &client.PushOptions{Channel: "bell"}})
 			s.after(6 * time.Second)
-			want := `"channel_id":"` + cmp.Or(channel, "chat") + `"`
+			want := `"channel_id":"` + []string{"bell", "chat"}[i] + `"`
 			if taken := google.Taken(); len(taken) != i+1 || !strings.Contains(string(taken[i].Body), want) {
 				t.Fatalf("Google has got %v, want a notification with %s", taken, want)
 			}
@@ -160,7 +161,7 @@ func TestPushOptions_TXM59_TXG97_TXG102(t *testing.T) {
 		s.shows()
 		send(client.PushOptions{Title: "T", Description: "D", Data: `{"a":1}`, KeepBadge: true})
 		got := s.one()
-		s.says(`{T Annie (tea): D} <nil> {"a":1}`, got.APS.Alert, got.APS.Badge, got.Data)
+		s.says(`{Ann Annie (tea): D} <nil> {"a":1}`, got.APS.Alert, got.APS.Badge, got.Data)
 		s.operate(http.MethodPatch, "/v1/app/words", map[string]any{"refuse": []string{"coffee"}}, nil)
 		s.next()
 		send(client.PushOptions{Description: "coffee"})

@@ -199,7 +199,7 @@ func TestTXG101_NativeDevices(t *testing.T) {
 		shows(jerry(func(j *client.Client) error {
 			return j.SetDevice(ctx, client.Device{ID: "phone", Service: "apns", Token: "00ff"})
 		}), "")
-		shows(say(tea.ID), `"body":"Ann says hi"},"badge":1`)
+		shows(say(tea.ID), `"body":"Ann says hi","title":"ann"},"badge":1`)
 		shows(say(cake.ID), `"badge":2`)
 		shows(jerry(func(j *client.Client) error { return j.Conversation(tea.ID).MarkRead(ctx, 1) }), `"badge":1,"content-available":1},"withdraw":["`)
 		shows(jerry(func(j *client.Client) error { return j.Conversation(tea.ID).SetQuiet(ctx, true) }), "")
