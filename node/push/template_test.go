@@ -57,10 +57,10 @@ func TestOverrides_TXM59_TXG106_TXG107(t *testing.T) {
 		traits   state.Trait
 		want     string
 	}{
-		{`{"alert":"${senderName}: ${text}"}`, Overrides{Description: "Tea?"}, 0, `{"aps":{"alert":{"body":"ann: Tea?"},"thread-id":"tea"}}`},
-		{`{"alert":"New","badge":"UnreadUnmuted"}`, Overrides{Title: "T", Description: "D", Data: `{"a":1}`}, 0, `{"aps":{"alert":{"body":"D","title":"T"},"badge":4,"thread-id":"tea"},"data":"{\"a\":1}"}`},
-		{`{"ios":{"alert":{"title":"x","loc-key":"NEW"}}}`, Overrides{Description: "D"}, 0, `{"aps":{"alert":{"body":"D","title":"x"},"thread-id":"tea"}}`},
-		{"", Overrides{Description: "${text}"}, 0, `{"aps":{"alert":{"body":"${text}"},"thread-id":"tea"}}`},
+		{`{"alert":"${senderName}: ${text}"}`, Overrides{Description: "Tea?"}, 0, `{"aps":{"alert":{"body":"ann: Tea?","title":"ann"},"thread-id":"tea"}}`},
+		{`{"alert":"New","badge":"UnreadUnmuted"}`, Overrides{Title: "T", Description: "D", Data: `{"a":1}`}, 0, `{"aps":{"alert":{"body":"D","title":"ann"},"badge":4,"thread-id":"tea"},"data":"{\"a\":1}"}`},
+		{`{"ios":{"alert":{"title":"x","loc-key":"NEW"}}}`, Overrides{Description: "D"}, 0, `{"aps":{"alert":{"body":"D","title":"ann"},"thread-id":"tea"}}`},
+		{"", Overrides{Description: "${text}"}, 0, `{"aps":{"alert":{"body":"${text}","title":"ann"},"thread-id":"tea"}}`},
 		{"", Overrides{Data: "x"}, 0, ""},
 		{`{"alert":"New","sound":"default"}`, Overrides{Sound: "bell.wav"}, 0, `{"aps":{"alert":{"body":"New"},"sound":"bell.wav","thread-id":"tea"}}`},
 		{`{"alert":"New","sound":{"name":"x"}}`, Overrides{Sound: "bell.wav"}, 0, `{"aps":{"alert":{"body":"New"},"sound":"bell.wav","thread-id":"tea"}}`},

@@ -111,7 +111,7 @@ func TestAnEndedSessionKeepsNoTag(t *testing.T) {
 		p := w.dial()
 		p.open("tom", withTag("mobile", "d1"))
 		s := w.all()[0]
-		w.app(&state.SessionsLost{Losses: []state.SessionLoss{{User: "tom", Tag: "mobile", Session: s.Name}}})
+		w.app(&state.SessionsLost{Losses: []state.SessionLoss{{User: "tom", Tag: s.Tag, Session: s.Name}}})
 		w.before = func(c kernel.Command) {
 			if _, takes := c.(*state.Login); takes {
 				p.conn.cut()
