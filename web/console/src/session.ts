@@ -17,6 +17,8 @@ export interface App {
   operator?: boolean;
   state?: string;
   settings: Record<string, string>;
+  /** The secret that signs events, in the response to the change that generated it. */
+  event_secret?: string;
   /** Retention and idle limits that get shorter. */
   shortened?: { setting: string; summary: string }[];
 }

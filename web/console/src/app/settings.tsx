@@ -1,9 +1,10 @@
 import { useState } from "react";
+import type { Api } from "../api.js";
 import { useQuery } from "../query.js";
 import type { App } from "../session.js";
 import { Action } from "../ui/action.js";
 import { Card } from "../ui/card.js";
-import { Field, useFilter } from "../ui/form.js";
+import { Field, Secrets, useFilter } from "../ui/form.js";
 import { Badge, Loaded, Notice } from "../ui/notice.js";
 import { Table } from "../ui/table.js";
 
@@ -91,6 +92,16 @@ function Shortened({ app }: { app?: App }) {
   ));
 }
 
+/** Changes a setting, and returns what the operator must see of that. */
+async function change(api: Api, name: string, value: string) {
+  const app = await api.call<App>("PATCH", "/v1/app", {
+    settings: { [name]: value },
+  });
+  if (app.event_secret)
+    return <Secrets of={{ "Event secret": app.event_secret }} />;
+  return app.shortened && <Shortened app={app} />;
+}
+
 function Edit({ setting, value }: { setting: Setting; value?: string }) {
   const { name, help, values: allowed } = setting;
   const secret = name.endsWith(".secret");
@@ -111,9 +122,7 @@ function Edit({ setting, value }: { setting: Setting; value?: string }) {
           label="Reset"
           title={`Reset ${name}`}
           typeToConfirm={typeToConfirm}
-          run={(api) =>
-            api.call("PATCH", "/v1/app", { settings: { [name]: "" } })
-          }
+          run={(api) => change(api, name, "")}
         >
           <p>{help}</p>
           <p>
@@ -126,12 +135,7 @@ function Edit({ setting, value }: { setting: Setting; value?: string }) {
         title={`Set ${name}`}
         confirm="Save"
         typeToConfirm={typeToConfirm}
-        run={async (api, values) => {
-          const app = await api.call<App>("PATCH", "/v1/app", {
-            settings: { [name]: values("value") },
-          });
-          return app.shortened && <Shortened app={app} />;
-        }}
+        run={(api, values) => change(api, name, values("value"))}
       >
         <p>{help}</p>
         <Field
