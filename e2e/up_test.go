@@ -44,8 +44,7 @@ func TestUp(t *testing.T) {
 	s.run(1, again, 0, fmt.Sprintf("--https-port %d --acme-challenge http-01 --join", s.port))
 	s.run(1, again+" --acme-challenge tls-alpn-01", 0, fmt.Sprintf("--https-port %d --join", s.port))
 	s.run(1, s.up(1, "--domain other.test"), 2, "whose name is chat.test")
-	s.run(1, "app harden", 0, "hardened already")
-	s.run(1, "app show --json", 0, `"messages.retention":"forever"`)
+	s.run(1, "app show", 0, "messages.retention = forever")
 
 	commands := regexp.MustCompile(`sudo quorate up (--domain (\S+) .*)`).FindAllStringSubmatch(printed, -1)
 	if len(commands) != 2 {

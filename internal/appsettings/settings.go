@@ -200,7 +200,7 @@ func parseInto(settings []setting, texts map[string]string) {
 }
 
 // Check validates a change of settings, and returns all its errors joined. An empty value removes a setting, and is
-// valid for every name except the hidden ones that record an upgrade or a grace period.
+// valid for every name except the hidden ones that record an upgrade, a copy or a grace period.
 func Check(texts map[string]string) error {
 	known := map[string]setting{}
 	for _, o := range new(Settings).all() {
@@ -212,7 +212,7 @@ func Check(texts map[string]string) error {
 		o, ok := known[name]
 		_, isRetired := retired[name]
 		switch {
-		case text == "" && !strings.HasSuffix(name, PendingSuffix) && name != settingDefaults:
+		case text == "" && !strings.HasSuffix(name, PendingSuffix) && name != settingDefaults && name != SettingMuted:
 		case isRetired:
 			errs = append(errs, checkRetired(name, text))
 		case !ok:

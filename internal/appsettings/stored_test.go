@@ -119,7 +119,7 @@ func TestRetiredSettings(t *testing.T) {
 	if left := WithoutRetired(unsafe); len(left) > 0 {
 		t.Errorf("a configuration file keeps %v", left)
 	}
-	if Check(pairs("defaults=")) == nil {
-		t.Error("an app can make itself outdated")
+	if Check(pairs("defaults=")) == nil || Check(pairs(SettingMuted+"=")) == nil {
+		t.Error("an app can make itself outdated, or confirm itself as the successor")
 	}
 }
