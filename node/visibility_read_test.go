@@ -292,7 +292,8 @@ func (s *markedScene) askAs(o *onlooker, req *pb.Request) (reply markedReply) {
 	resp := session.ask(req)
 	resp.Id = 0
 	reply.data, reply.refusal = sure(proto.MarshalOptions{Deterministic: true}.Marshal(resp)), ""
-	if err := firstError(resp); err != nil {
+	created := req.GetCreateConversation() != nil && resp.GetConversation() != nil // also if a block has kept a member out
+	if err := firstError(resp); err != nil && !created {
 		reply.refusal = cmp.Or(err.GetText(), "refused")
 	}
 	resp.ProtoReflect().Range(func(_ protoreflect.FieldDescriptor, result protoreflect.Value) bool {
