@@ -68,7 +68,7 @@ func (f *benchFlags) measure(ctx context.Context, e *env, s bench.Scenario) erro
 	if _, measuresLimits := s.(bench.Flood); measuresLimits || p.MasterKey == "" {
 		return e.measure(ctx, s, target, f.JSON)
 	}
-	restore, err := p.liftRateLimits(ctx)
+	restore, err := p.liftRateLimits(ctx, e.say)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
@@ -12,7 +14,7 @@ import (
 
 // liftRateLimits turns off the rate limits that the app has not set itself, because a benchmark's few users send far
 // more than people do. The function restore brings them back.
-func (p profile) liftRateLimits(ctx context.Context) (restore func() error, _ error) {
+func (p profile) liftRateLimits(ctx context.Context, say func(string, ...any)) (restore func() error, _ error) {
 	var app node.AppInfo
 	if err := p.admin(ctx, http.MethodGet, "/v1/app", &app); err != nil {
 		return nil, err
@@ -25,6 +27,10 @@ func (p profile) liftRateLimits(ctx context.Context) (restore func() error, _ er
 		}
 		return p.requestWithRetry(ctx, nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: change}}, new(node.AppInfo))
 	}
+	undo := "quorate app set " + strings.Join(slices.Sorted(maps.Keys(change)), "= ") + "="
+	if len(change) > 0 {
+		say("the app's rate limits are off until the end; if this command is killed, run: %s", undo)
+	}
 	if err := apply(ctx); err != nil {
 		return nil, fmt.Errorf("turn off the app's rate limits: %w", err)
 	}
@@ -33,7 +39,7 @@ func (p profile) liftRateLimits(ctx context.Context) (restore func() error, _ er
 			change[name] = ""
 		}
 		if err := apply(context.WithoutCancel(ctx)); err != nil {
-			return fmt.Errorf(`the app's rate limits are still off, and "quorate app set rate.NAME=" restores each: %w`, err)
+			return fmt.Errorf("the app's rate limits are still off, so run %q: %w", undo, err)
 		}
 		return nil
 	}, nil

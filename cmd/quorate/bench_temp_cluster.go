@@ -92,7 +92,7 @@ func (c *tempCluster) close() error {
 
 // target returns the cluster as a benchmark target.
 func (c *tempCluster) target(ctx context.Context, transport string) (bench.Target, error) {
-	if _, err := c.layout.profile().liftRateLimits(ctx); err != nil { // for good, since the cluster is thrown away
+	if _, err := c.layout.profile().liftRateLimits(ctx, func(string, ...any) {}); err != nil { // for good, since the cluster is thrown away
 		return bench.Target{}, err
 	}
 	t, err := c.layout.profile().target(ctx, transport)

@@ -44,7 +44,6 @@ func TestHelmPlatformValues(t *testing.T) {
 		{edge + "--set edge.webIdentity.role=arn:b", []string{`serviceAccountName: "quorate-edge"`, `value: "arn:b"`, `audience: "sts.amazonaws.com"`, "mountPath: /etc/quorate/web-identity,"}, []string{"_STS"}},
 		{`--set storage.podLabels.app\.kubernetes\.io/component=edge`, []string{"the chart sets the label app.kubernetes.io/component"}, nil},
 		{"--set edge.serviceAccount.name=a,edge.serviceAccount.annotations.b=c", []string{"are for an account that the chart creates"}, nil},
-		{"--set url=https://chat.test,ingress.enabled=true", []string{"set edge.env.QUORATE_PROXY_TRUSTED"}, []string{"kind:"}},
 		{"--set storage.zoneSpread=always", []string{"zoneSpread"}, []string{"kind:"}},
 	} {
 		wantText(t, c.args, render(t, chart, strings.Fields(c.args)...), c.has, c.lack)

@@ -21,22 +21,40 @@ func ForNewApp(chosen map[string]string) map[string]string {
 // Implied returns the settings that must be stored together with a change, and that override it:
 //
 //   - An app that is [Moved], or becomes so, stays so. Its key is in clients that nobody can recall.
+//   - An [Outdated] app that turns LeanMessage on needs signed logins, unlike one that has had it.
 //   - An app with a URL for events gets a secret that signs them, unless it has one.
 func Implied(texts, change map[string]string) map[string]string {
-	implied, next := map[string]string{}, merge(texts, change)
-	stored := texts[auth.SettingKeyPublic]
-	switch {
-	case auth.IsOn(stored), auth.IsOn(next[auth.SettingKeyPublic]):
-		implied = MarkMoved()
-	case stored == auth.KeyOfDemo, next[auth.SettingKeyPublic] == auth.KeyOfDemo:
-		implied[auth.SettingKeyPublic] = auth.KeyOfDemo
-	case Moved(texts), Moved(next):
-		implied = MarkMoved()
+	next := merge(texts, change)
+	implied := keptKey(texts, next)
+	if Outdated(next) && len(implied) > 0 { // the mark would hide that the key was not public before
+		maps.Copy(implied, formerKeyLimits(next))
+	}
+	if Outdated(next) && turnsOnLeanMessage(texts, next) {
+		implied[settingSignLogin] = "on"
 	}
 	if NeedsEventSecret(next) {
 		implied[SettingEventSecret] = newEventSecret()
 	}
 	return implied
+}
+
+// keptKey returns the mark of an app that is [Moved] before or after a change.
+func keptKey(before, after map[string]string) map[string]string {
+	switch was, is := before[auth.SettingKeyPublic], after[auth.SettingKeyPublic]; {
+	case auth.IsOn(was), auth.IsOn(is):
+		return MarkMoved()
+	case was == auth.KeyOfDemo, is == auth.KeyOfDemo:
+		return map[string]string{auth.SettingKeyPublic: auth.KeyOfDemo}
+	case Moved(before), Moved(after):
+		return MarkMoved()
+	default:
+		return map[string]string{}
+	}
+}
+
+// turnsOnLeanMessage reports whether a change turns LeanMessage on, and says nothing about signed logins.
+func turnsOnLeanMessage(before, after map[string]string) bool {
+	return !auth.IsOn(before[auth.SettingLeanMessage]) && auth.IsOn(after[auth.SettingLeanMessage]) && after[settingSignLogin] == ""
 }
 
 // NeedsEventSecret reports whether the settings have a URL whose requests are signed with events.secret, but no secret.
@@ -76,6 +94,7 @@ func Upgrade(texts map[string]string, hasLeanCloudData bool) map[string]string {
 	change[settingDefaults] = currentDefaults
 	if hasLeanCloudData && !Moved(texts) {
 		maps.Copy(change, MarkMoved())
+		maps.Copy(change, formerKeyLimits(texts))
 	}
 	if NeedsEventSecret(texts) {
 		change[SettingEventSecret] = newEventSecret()
@@ -92,6 +111,21 @@ func formerDefaults(texts map[string]string) map[string]string {
 	kept := NoRateLimits()
 	if auth.IsOn(texts[auth.SettingLeanMessage]) {
 		kept[settingSignLogin] = "off"
+		maps.Copy(kept, formerKeyLimits(texts))
+	}
+	maps.DeleteFunc(kept, func(name, _ string) bool { return texts[name] != "" })
+	return kept
+}
+
+// formerKeyLimits turns off the limits that come with a public key, for an [Outdated] app that has not had them: only
+// key.public or a signature setting made its key public.
+func formerKeyLimits(texts map[string]string) map[string]string {
+	kept := map[string]string{}
+	if Moved(merge(texts, map[string]string{auth.SettingLeanMessage: ""})) {
+		return kept
+	}
+	for _, limit := range []string{filesPrefix + "rate.uploads", filesPrefix + "rate.bytes", usersPrefix + "rate.signups", usersPrefix + "rate.codes"} {
+		kept[limit+".address"], kept[limit+".app"] = "0", "0"
 	}
 	maps.DeleteFunc(kept, func(name, _ string) bool { return texts[name] != "" })
 	return kept

@@ -2,7 +2,6 @@ package appsettings
 
 import (
 	"maps"
-	"reflect"
 	"strings"
 	"testing"
 
@@ -99,8 +98,32 @@ func TestUpgradeKeepsWhatAnAppNeeds(t *testing.T) {
 			after.Abuse.Limit(ratelimit.Sends) != c.sends || after.Abuse.Limit(ratelimit.Searches) != c.searches {
 			t.Errorf("%q becomes %v", c.stored, texts)
 		}
-		if before.Sign != after.Sign || before.Abuse.PerUser != after.Abuse.PerUser || !reflect.DeepEqual(Shown(old), Shown(texts)) {
+		if hadLimits := strings.Contains(c.stored, "sign.login=on"); (after.Users.SignUps.App > 0) != hadLimits || (after.Files.Bytes.Address > 0) != hadLimits {
+			t.Errorf("%q has the limits of a public key: %v", c.stored, texts)
+		}
+		if before.Sign != after.Sign || before.Abuse.PerUser != after.Abuse.PerUser || before.Users.SignUps.Limit != after.Users.SignUps.Limit {
 			t.Errorf("%q is read differently before its upgrade: %v, then %v", c.stored, Shown(old), Shown(texts))
+		}
+	}
+}
+
+func TestChangesDuringAHold(t *testing.T) {
+	for _, c := range []struct {
+		stored, change string
+		signed         bool
+		signUps        int64
+	}{
+		{"", "leanmessage.enabled=on", true, 0},
+		{"", "leanmessage.enabled=on leanmessage.sign.login=off", false, 0},
+		{"leanmessage.enabled=on", "leanmessage.edit=on", false, 0},
+		{"leanmessage.enabled=on", "users.rate.signups.app=7", false, 7},
+		{"leanmessage.enabled=on key.public=on", "leanmessage.edit=on", false, 2000},
+	} {
+		texts, change := pairs(c.stored), pairs(c.change)
+		maps.Copy(change, Implied(texts, change))
+		texts = merge(texts, change)
+		if s := Parse(merge(texts, Upgrade(texts, false))); s.Sign.Login != c.signed || s.Users.SignUps.App != c.signUps {
+			t.Errorf("%q, then %q: it stores %v", c.stored, c.change, texts)
 		}
 	}
 }

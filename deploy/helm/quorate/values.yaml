@@ -105,7 +105,7 @@ service:
   port: 7400
   annotations: {}
 
-# An Ingress for the host of url. It needs edge.env.QUORATE_PROXY_TRUSTED, the network of its controller.
+# An Ingress for the host of url.
 ingress:
   enabled: false
   className: ""

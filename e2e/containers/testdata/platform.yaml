@@ -28,7 +28,6 @@ storage:
   extraVolumes: [{name: archive, persistentVolumeClaim: {claimName: archive}}]
   extraVolumeMounts: [{name: archive, mountPath: /archive}]
 edge:
-  env: {QUORATE_PROXY_TRUSTED: 10.42.0.0/16}
   tlsSecret: chat-tls
   zoneSpread: none
   priorityClassName: important

@@ -27,12 +27,12 @@ const (
 // the X-Forwarded headers that the peer sent.
 //
 // The next handler takes the client's address from RemoteAddr. It gets X-Forwarded-For, with the same address, unless
-// the client is unknown. That is the case if a trusted proxy did not name it. It is also the case for a program on this
-// machine that sends no such header, if no address is trusted.
+// the client is unknown. That is the case if a trusted proxy did not name it. If no address is trusted, it is also the
+// case for a private or loopback peer, which may be a proxy: all its clients would share one address's limits, and lock
+// each other out. Unknown clients have the limits of the app and of each account, so a forged header gains nothing.
 //
-// Behind a proxy that is not trusted, all clients share its rate limits and lockouts. So Handler logs a warning when a
-// private address sends X-Forwarded-For. If no address is trusted, it keeps X-Forwarded-Proto, with which a client can
-// only ask for https links.
+// Handler logs a warning when a private address that is not trusted sends X-Forwarded-For. If no address is trusted, it
+// keeps X-Forwarded-Proto, with which a client can only ask for https links.
 func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string), logger *slog.Logger) http.Handler {
 	warning := rate.Sometimes{Interval: warningInterval}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -44,13 +44,15 @@ func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r
 			next.ServeHTTP(w, r)
 			return
 		}
-		peer, forwards := parseAddress(r.RemoteAddr), len(r.Header[forwardedFor]) > 0
-		if forwards && (peer.IsPrivate() || peer.IsLoopback()) {
+		peer := parseAddress(r.RemoteAddr)
+		mayBeProxy := peer.IsPrivate() || peer.IsLoopback()
+		if mayBeProxy && len(r.Header[forwardedFor]) > 0 {
 			warning.Do(func() {
-				logger.Warn("X-Forwarded-For is ignored, so all clients of this address share its rate limits and lockouts: if it is your proxy, add it to proxy.trusted", "address", peer)
+				logger.Warn("X-Forwarded-For is ignored, so the clients of this address cannot be told apart: if it is your proxy, add it to proxy.trusted", "address", peer)
 			})
 		}
-		if forwards || len(t) > 0 || !peer.IsLoopback() {
+		r.Header.Del(forwardedFor)
+		if len(t) > 0 || !mayBeProxy {
 			r.Header.Set(forwardedFor, peer.String())
 		}
 		if r.Header.Del(forwardedHost); len(t) > 0 {

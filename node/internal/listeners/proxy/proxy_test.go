@@ -39,8 +39,8 @@ func TestForwardedHeaders(t *testing.T) {
 		{"10.0.0.1", "10.0.0.1:9", "", "", "10.0.0.1:9[]https node"},
 		{"10.0.0.1", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[10.0.0.2] node"},
 		{"", "198.51.100.1:9", "192.0.2.1", "forged", "198.51.100.1:9[198.51.100.1]https node"},
-		{"", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[10.0.0.2]https node"},
-		{"", "127.0.0.1:9", "192.0.2.1", "forged", "127.0.0.1:9[127.0.0.1]https node"},
+		{"", "10.0.0.2:9", "192.0.2.1", "forged", "10.0.0.2:9[]https node"},
+		{"", "127.0.0.1:9", "192.0.2.1", "forged", "127.0.0.1:9[]https node"},
 		{"10.0.0.1", "10.0.0.1:9", "junk", "", "the proxy's X-Forwarded-For has an entry that is no IP address\n"},
 		{"10.0.0.1", "10.0.0.1:9", "", "a@b/c", "the proxy's X-Forwarded-Host is no host or host:port\n"},
 	} {

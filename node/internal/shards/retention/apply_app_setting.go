@@ -26,6 +26,10 @@ const (
 	// again.
 	scanTimeSlice = time.Second
 
+	// presetRetention is what conversations got before format level 24. Lengthening it does not make a scan unpaced,
+	// because after an upgrade nearly all have it, and the scan would compete with the nodes' restarts.
+	presetRetention = 180 * day
+
 	// The estimated processor time of a seek, and of a command that sets a retention.
 	seekWork   = 20 * time.Microsecond
 	retainWork = 150 * time.Microsecond
@@ -128,6 +132,8 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 		lengthens := current != 0 && (millis == 0 || current < millis)
 		switch {
 		case j.followsAccount(id):
+		case lengthens && current == presetRetention.Milliseconds():
+			ids = append(ids, id)
 		case lengthens:
 			ids, shorter = append(ids, id), shorter+1
 		case current != millis && !key.onlyLengthen:
