@@ -12,6 +12,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/shard/kernel"
@@ -92,7 +93,7 @@ func (s *stage) mustOperate(method, path string, body any) {
 
 // createApp creates an app with the usual keys, as soon as its id is free.
 func (s *stage) createApp(id wire.AppID) {
-	s.mustOperate(http.MethodPost, "/v1/apps", node.NewApp{ID: id, Key: theKey, MasterKey: theMaster})
+	s.mustOperate(http.MethodPost, "/v1/apps", node.NewApp{ID: id, Key: theKey, MasterKey: theMaster, Settings: settingstest.Unlimited()})
 }
 
 // upload stores a file, and returns its URL.

@@ -172,5 +172,8 @@ func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) 
 	if change != nil {
 		change(&o)
 	}
+	if o.App != theApp && o.Key == theKey { // an app that was created with its keys counts as from LeanCloud
+		o.Key = theMaster
+	}
 	return client.Dial(ctx, o)
 }

@@ -14,7 +14,9 @@ import { web } from "./lib/paths.js";
 import { reactNativeGuideTests } from "./native/guide.js";
 import { reactNativeTests } from "./native/suite.js";
 
-const cluster = Cluster.forTests();
+const cluster = Cluster.forTests({
+  args: ["--app-setting=messages.retention-grace=0s"],
+});
 let browser: Browser;
 
 beforeAll(async () => {

@@ -20,7 +20,9 @@ const stepsPerRound = 70;
 /** The slow operation of each round. */
 const rounds = ["send", "retention", "erase"];
 
-const cluster = Cluster.forTests();
+const cluster = Cluster.forTests({
+  args: ["--app-setting=messages.retention-grace=0s"],
+});
 
 /** Waits until a comparison holds for every screen. If it never does, it throws the last difference. */
 async function converges(

@@ -4,7 +4,9 @@ import { WebSocket } from "ws";
 import * as features from "../features/index.js";
 import { Cluster } from "../lib/cluster.js";
 
-const cluster = Cluster.forTests();
+const cluster = Cluster.forTests({
+  args: ["--app-setting=messages.retention-grace=0s"],
+});
 
 for (const name of features.names)
   test(name, () =>
