@@ -103,7 +103,7 @@ func TestFetchIsKilled(t *testing.T) {
 	}
 	schemas := filepath.Join(dir, "schemas")
 	writeOpenPermissions(t, schemas, "Post")
-	c.Run(nil, "app", "import", "--app", c.App.ID, source, schemas)
+	c.Run(nil, "app", "import", "--app", c.App.ID, source, schemas, "--without-acls=Post")
 
 	network := &trouble{c: c}
 	front := httptest.NewServer(network)

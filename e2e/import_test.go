@@ -104,7 +104,7 @@ func TestPeopleAreBroughtIn(t *testing.T) {
 	c := Start(t, "--app-setting", "files.domains=files.example.com")
 	dir := t.TempDir()
 	fetched, exported, people := writeObjects(t, dir)
-	cmd := c.Command(t.Context(), nil, "app", "import", "--app", c.App.ID, fetched, exported, "--patience", "1m")
+	cmd := c.Command(t.Context(), nil, "app", "import", "--app", c.App.ID, fetched, exported, "--without-acls=Post,_File", "--patience", "1m")
 	var out strings.Builder
 	cmd.Stdout, cmd.Stderr = &out, &out
 	if err := cmd.Start(); err != nil {
@@ -221,7 +221,7 @@ func TestSourcesCompleteEachOther(t *testing.T) {
 		})
 		writeOpenPermissions(t, filepath.Join(dir, "exported"), "Diary", "_User", "_File")
 		paths := []string{filepath.Join(dir, order[0]), filepath.Join(dir, order[1])}
-		c.Run(nil, "app", "import", "--app", c.App.ID, paths[0], paths[1])
+		c.Run(nil, "app", "import", "--app", c.App.ID, paths[0], paths[1], "--without-acls=_User,_File")
 		if out, err := c.Try(nil, "app", "import", "--app", c.App.ID, paths[0], paths[1], "--verify"); err != nil {
 			t.Fatalf("%v: %v\n%s", order, err, out)
 		}

@@ -49,6 +49,8 @@ type appImportCmd struct {
 	AddOnly          bool `help:"LeanCloud only: import only new rows, members and messages. Delete and overwrite nothing."`
 	RestoreDeleted   bool `help:"LeanCloud only: also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
 
+	WithoutACLs []string `name:"without-acls" help:"LeanCloud only: import the rows of these classes even if no source has their ACLs, because they were public or you keep the class closed." placeholder:"CLASS"`
+
 	AsOf       string   `help:"LeanCloud only: import fetched directories as they were after the last fetch at or before this time. \"quorate leancloud history\" lists the fetches." placeholder:"TIME"`
 	Class      []string `help:"LeanCloud only: the class of a file whose name does not show it. FILE may contain wildcards. Repeatable." placeholder:"FILE=CLASS" sep:"none"`
 	TimeZone   string   `help:"LeanCloud only: time zone for dates without one, such as Asia/Shanghai or +08:00." placeholder:"ZONE"`
@@ -217,6 +219,7 @@ func importCacheDir() string {
 func (c *appImportCmd) options() (importer.Options, error) {
 	o := importer.Options{Paths: c.Paths, Parallel: c.Parallel, Patience: c.Patience, Again: c.Again, ConfirmDeletions: c.ConfirmDeletions, Restore: c.RestoreDeleted}
 	o.ConfirmRules, o.AddOnly, o.Memory = c.ConfirmRules, c.AddOnly, importCacheDir()
+	o.NeedsACLs = func(class string) bool { return !slices.Contains(c.WithoutACLs, class) }
 	for _, path := range c.Paths {
 		if _, err := os.Stat(path); err != nil {
 			return o, misused("%v", err)

@@ -77,6 +77,7 @@ func (c *appImportCmd) leanCloudFlag() string {
 	return firstSet(map[string]bool{
 		"--confirm-deletions": c.ConfirmDeletions != 0, "--confirm-rules": c.ConfirmRules, "--add-only": c.AddOnly, "--restore-deleted": c.RestoreDeleted,
 		"--as-of": c.AsOf != "", "--class": len(c.Class) > 0, "--time-zone": c.TimeZone != "", "--encoding": c.Encoding != "", "--infer-types": c.InferTypes,
+		"--without-acls": len(c.WithoutACLs) > 0,
 	})
 }
 

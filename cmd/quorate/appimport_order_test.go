@@ -138,3 +138,54 @@ func TestImportRefusesAnExportOfAnotherApp(t *testing.T) {
 	expectImport(t, "other", exitMisused, "nothing was imported", `holds the app "staging"`, "--app")
 	expectImport(t, "other --app "+p.App, exitDone, "user 1 0 1")
 }
+
+func TestImportDeletesWhatAServiceHasDeleted(t *testing.T) {
+	testsize.Slow(t)
+	t.Chdir(t.TempDir())
+	p := startNodeHere(t)
+	channel := func(id, members, more string) string {
+		return `{'channel_url':'` + id + `','name':'C','members':[` + members + `]` + more + `}`
+	}
+	expectReadable := func(id string, want bool) {
+		t.Helper()
+		if got := callAs(t, p, "ann", "history", jsonFields{"conversation": id}); strings.HasPrefix(got, "error") == want {
+			t.Fatalf("in %s, Ann reads %s", id, got)
+		}
+	}
+	const ann, pair, others = `{'user_id':'ann'}`, `{'user_id':'ann'},{'user_id':'bob'}`, `{'user_id':'cat'},{'user_id':'dan'}`
+	const removed, distinct = `,'is_removed':true`, `,'is_distinct':true`
+	saveLines(t, "never.json", channel("never", ann, removed), channel("never2", others, distinct+removed), channel("never3", "", distinct+removed))
+	expectImport(t, "never.json", exitDone, "conversation 3 0 3")
+	saveLines(t, "first.json", channel("team", ann, ""), channel("used", ann, ""), channel("dm", pair, distinct))
+	expectImport(t, "first.json --dump-time now", exitDone, "conversation 3 3 0")
+	expectImport(t, "never.json --dump-time now", exitDone, "conversation 3 0 3")
+
+	saveLines(t, "invalid.json", channel("team", ann, removed+`,'freeze':'maybe'`))
+	expectImport(t, "invalid.json --skip-invalid --dump-time now", exitFailed, "invalid conversations")
+	expectReadable("team", true)
+
+	saveLines(t, "second.json", channel("team", ann, removed), channel("dm", pair, distinct+removed))
+	expectImport(t, "second.json --dump-time now --id-map lost.jsonl", exitFailed, `finds no conversation "dm"`)
+	expectImport(t, "second.json --dump-time now", exitDone, "conversation 2 0 0 0 2")
+	expectImport(t, "second.json --dump-time now", exitDone, "conversation 2 0 2")
+	expectReadable("team", false)
+
+	callAs(t, p, "", "update_conversation", jsonFields{"conversation": "used", "name": "Renamed"})
+	expectImport(t, saveLines(t, "used.json", channel("used", ann, removed))+" --dump-time now", exitFailed, "destroy it here")
+	expectReadable("used", true)
+}
+
+func TestImportRejectsRowsWithoutACLs(t *testing.T) {
+	testsize.Slow(t)
+	t.Chdir(t.TempDir())
+	startNodeHere(t)
+	const times = `,'createdAt':'2020-01-01T00:00:00.000Z','updatedAt':'2020-01-01T00:00:00.000Z'}`
+	saveLines(t, "saved/Post.jsonl", `{'objectId':'unknown'`+times, `{'objectId':'exported'`+times, `{'objectId':'own','ACL':{}`+times)
+	saveLines(t, "saved/Post_permissions.json", `{'find':{'*':true},'get':{'*':true}}`)
+	saveLines(t, "z/Post.0.jsonl", `#filetype:JSON-streaming {'type':'Class','class':'Post'}`, `{'objectId':'exported'`+times)
+	expectImport(t, "saved --dry-run", exitFailed, "no source has its ACL", "(2 lines)")
+	expectImport(t, "saved z --without-acls Other", exitFailed, "Post.jsonl:1: no source has its ACL", "--without-acls=Post", "ACLs: Post (1 row)")
+	expectImport(t, "saved z --verify", exitFailed, "the cluster differs")
+	expectImport(t, "saved z --without-acls Other,Post", exitDone, "ACLs: Post (1 row)")
+	expectImport(t, "saved z --verify", exitDone, "Post.jsonl")
+}

@@ -49,6 +49,8 @@ type Options struct {
 	CheckApp func(dir, app string) error
 	// Reading supplies what files do not say about themselves, such as their class.
 	Reading source.Options
+	// NeedsACLs reports whether a row of a class is rejected if no source says what its ACL was. Default: none is.
+	NeedsACLs func(class string) bool
 	// ConfirmDeletions allows an unusual loss of up to so many deleted and overwritten rows.
 	// Default: it is not carried out, see [Report.Unconfirmed].
 	ConfirmDeletions int
@@ -196,7 +198,7 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.rules = &missingRules{set: set, refused: map[string]string{}, waiting: map[string]bool{}}
+	r.rules = &missingRules{set: set, refused: map[string]string{}, waiting: map[string]bool{}, open: map[string]bool{}}
 	for _, s := range set.Sources {
 		if err := r.list(s); err != nil {
 			return nil, err
@@ -204,6 +206,9 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	}
 	r.listSchemas(set.Schemas())
 	r.gaps = newGapFinder(set, o.Left)
+	if err := r.findACLs(); err != nil {
+		return r.report, err
+	}
 	if err := r.remember(ctx); err != nil {
 		return r.report, err
 	}

@@ -46,6 +46,7 @@ func (r *run) classesPrepared(b *batch, a *loader.Answer) {
 	for class, access := range a.Access {
 		if r.gaps.access[class] != "" && r.gaps.access[class] != classes.AccessClosed { // a retry would no longer see what it has closed
 			r.gaps.access[class] = access
+			r.rules.noteAccess(class, access)
 		}
 	}
 	for _, remark := range a.Remarks {

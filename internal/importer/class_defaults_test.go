@@ -59,3 +59,17 @@ func TestDirectoryOfAnotherApp(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestRowsStayOutOfClassesThatNobodyHasOpened(t *testing.T) {
+	const row = `{"objectId":"p","ACL":{}}`
+	for access, want := range map[classes.Access]bool{classes.AccessChosen: true, classes.AccessClosed: true, classes.AccessAssumed: false, classes.AccessOpen: false} {
+		sent := false
+		r, err := In(t.Context(), Options{Paths: []string{write(t, map[string]string{"Post.jsonl": row})}, Parallel: 1, Send: func(_ context.Context, b *loader.Batch) (*loader.Answer, error) {
+			sent = sent || b.Part == loader.Objects && len(b.Items) > 0
+			return &loader.Answer{Access: map[string]classes.Access{"Post": access}}, nil
+		}})
+		if err != nil || sent != want || r.Complete() != want {
+			t.Errorf("%s: sent is %v: %+v, %v", access, sent, r, err)
+		}
+	}
+}

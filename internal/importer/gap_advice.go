@@ -35,12 +35,12 @@ const (
 
 var gapAdvice = map[string]Gap{ //nolint:gochecknoglobals // a table
 	gapPermissions: {
-		Effect: "They were open here before this import, so anybody with the app key can %s, unless an ACL forbids it. Columns that LeanCloud hid are visible.",
-		Remedy: "Add the schema export, or close this and then grant what your clients need.",
+		Effect: "They were open here before this import, so anybody with the app key could %s, unless an ACL forbids it, and see columns that LeanCloud hid.",
+		Remedy: `Add the schema export, or close this, grant what your clients need, and import again. "find" and "get" must both be set.`,
 	},
 	gapACLs: {
-		Effect: "Every client that the class's permissions admit can %s.",
-		Remedy: "Add the data export, or close this until your back end has set the ACLs.",
+		Effect: "Without them, every client that the class's permissions admit can %s.",
+		Remedy: "Add the data export. Or import with --without-acls=CLASS, and unless the rows were public, first close this until your back end has set the ACLs.",
 	},
 	gapRoleMembers: {
 		Effect:  "Users lose what their roles grant.",

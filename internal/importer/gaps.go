@@ -61,6 +61,11 @@ func (c *coverage) add(id string, has bool) {
 	}
 }
 
+func (c *coverage) lacks(id string) bool {
+	had, seen := c.covered[maphash.String(c.seed, id)]
+	return seen && !had
+}
+
 const (
 	messagesPart    = "messages"
 	roleMembersPart = "lists/role-members"
@@ -81,6 +86,11 @@ func newGapFinder(set *source.Set, left func(Remark)) *gapFinder {
 			g.addManifest(s.Manifest)
 		}
 	}
+	for _, s := range set.Schemas() {
+		if s.Closed { // its rows are for the master key
+			delete(g.acls, s.Class)
+		}
+	}
 	return g
 }
 
@@ -94,7 +104,7 @@ func (g *gapFinder) addEntry(m *leancloud.Manifest, e *source.Entry) {
 	if e.Part != anyClass+e.Class {
 		return
 	}
-	if !hasACLs(m, e) {
+	if !hasACLs(m, e) && classes.Served(e.Class) {
 		g.acls[e.Class] = newCoverage()
 	}
 	if e.Class == classes.UserClass && !hasPasswords(m, e) {
@@ -151,9 +161,6 @@ func (g *gapFinder) observe(f *source.File, i *item) {
 	if e.Class == classes.PermissionClass {
 		g.named[i.key] = keysOf(i.text)
 	}
-	if c := g.acls[e.Class]; c != nil {
-		c.add(i.key, hasACLs(m, e) || hasColumn(i.text, "ACL"))
-	}
 	if e.Class == classes.UserClass && g.passwords != nil {
 		g.passwords.add(i.key, hasPasswords(m, e) || hasColumn(i.text, "password", "bcryptPassword"))
 	}
@@ -199,9 +206,7 @@ func (g *gapFinder) observeFile(file string, i *item) {
 
 // result returns the gaps, once all rows have been observed.
 func (g *gapFinder) result() []Gap {
-	schemas := map[string]*source.Schema{}
 	for _, s := range g.set.Schemas() {
-		schemas[s.Class] = s
 		for name, definition := range s.Columns {
 			if g.rows[s.Class] && !g.parts[relationsPart] {
 				g.observeColumn(s.Class+"."+name, definition, "type")
@@ -209,7 +214,7 @@ func (g *gapFinder) result() []Gap {
 		}
 	}
 	unfinished := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(g.unfinished))), func(part string) bool { return g.parts[part] })
-	gaps := slices.Concat(g.accessGaps(schemas, false), g.accessGaps(schemas, true))
+	gaps := slices.Concat(g.accessGaps(false), g.accessGaps(true))
 	if g.rows[classes.RoleClass] && !g.parts[roleMembersPart] {
 		gaps = append(gaps, explain(gapRoleMembers, Gap{Names: []string{classes.RoleClass}}))
 	}
@@ -225,7 +230,7 @@ func (g *gapFinder) result() []Gap {
 
 // accessGaps returns the missing permissions and ACLs. If restricted is set, it covers the classes that have
 // restrictive defaults, and otherwise all other classes.
-func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted bool) []Gap {
+func (g *gapFinder) accessGaps(restricted bool) []Gap {
 	only := func(names []string) []string {
 		return slices.DeleteFunc(names, func(class string) bool {
 			return restricted != slices.Contains([]string{classes.UserClass, files.Class, classes.InstallationClass}, class)
@@ -233,7 +238,7 @@ func (g *gapFinder) accessGaps(schemas map[string]*source.Schema, restricted boo
 	}
 	var acls Gap
 	for _, class := range only(slices.Sorted(maps.Keys(g.acls))) {
-		if c := g.acls[class]; c.missing > 0 && classes.Served(class) && !cmp.Or(schemas[class], &source.Schema{}).Closed {
+		if c := g.acls[class]; c.missing > 0 {
 			acls.Names, acls.Rows = append(acls.Names, class), acls.Rows+c.missing
 		}
 	}

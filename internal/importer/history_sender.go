@@ -94,6 +94,10 @@ func (s *recordSender) sendBatch(ctx context.Context, b *batch) error {
 	}, s.count)
 }
 
+// keptInUse ends the remark for a conversation that a deletion has spared. If a service has deleted it, the import fails,
+// because its members can still read it.
+const keptInUse = "so it is not deleted"
+
 // count adds an answer to the report, and remembers the chunks that need not be sent again.
 func (s *recordSender) count(b *batch, a *loader.Answer) {
 	remarks := map[int][]loader.Remark{}
@@ -118,6 +122,10 @@ func (s *recordSender) count(b *batch, a *loader.Answer) {
 			}
 			if outcome == loader.OutcomeErased && r.Text == loader.DeletedHere {
 				r.Text = "it is left out, because its user was erased in this cluster"
+			}
+			if s.tally.report.From != nativeFormat && strings.HasSuffix(r.Text, keptInUse) {
+				outcome, r.Taken = loader.OutcomeRefused, false
+				r.Text += ": destroy it here, or remove it from the files"
 			}
 			i.of.remark.Store(true)
 			remark := Remark{File: i.file, Line: i.number, Text: r.Text, Taken: r.Taken, Gone: outcome == loader.OutcomeErased}

@@ -82,6 +82,10 @@ func (s *sender) read(f *source.File, out *lanes) error {
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Gone: true, Text: loader.DeletedThere})
 			return nil
 		}
+		if err := s.checkACL(i.key); err != nil {
+			s.remark(i.key, Remark{File: s.file, Line: l.Number, Text: err.Error()})
+			return nil //nolint:nilerr // likewise
+		}
 		s.observeGaps(f, &i)
 		for _, warning := range l.Warnings {
 			s.remark(i.key, Remark{File: s.file, Line: l.Number, Taken: true, Text: warning})

@@ -21,6 +21,7 @@ type missingRules struct {
 	mu      sync.Mutex
 	refused map[string]string // the report's name for the part with the refused line, by class; "" stands for all classes
 	waiting map[string]bool   // classes whose narrower read permissions are not confirmed: see [missingRules.hold]
+	open    map[string]bool   // classes whose permissions no source has, and that are open although nobody has chosen that
 }
 
 // hold records rules that a restore has not applied, if they restrict reading. The restored rows were private in the
@@ -42,6 +43,13 @@ func (m *missingRules) refuse(class, file string) {
 	m.refused[class] = file
 }
 
+// noteAccess records the state of a class whose permissions no source has.
+func (m *missingRules) noteAccess(class string, access classes.Access) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.open[class] = access == classes.AccessOpen || access == classes.AccessAssumed
+}
+
 // check returns an error if the rows of a class must be skipped.
 func (m *missingRules) check(class string) error {
 	const left = "the rows of class %s are left, because they could be open to all without the rules in %s, which %s: repair or remove those, and import again"
@@ -59,7 +67,40 @@ func (m *missingRules) check(class string) error {
 	if m.waiting[class] {
 		return fmt.Errorf("the rows of class %s are left, because more users could read them here than at the source: import with --confirm-rules", class)
 	}
+	if m.open[class] {
+		return fmt.Errorf("the rows of class %s are left, because it is open to clients here, and no source has its permissions: "+
+			"add the schema export, or set its permissions, and import again", class)
+	}
 	return nil
+}
+
+// findACLs reads ahead which objects have an ACL in some source, because a later file may complete an earlier one.
+func (r *run) findACLs() error {
+	mayLack := func(id ledgerID) bool { return r.gaps.acls[id.class] != nil }
+	return r.eachFile(mayLack, func(_ *opened, f *source.File, name string) error {
+		c, all := r.gaps.acls[idOfPart(name, f.Part).class], hasACLs(f.Manifest(), f.Entry())
+		return f.Lines(func(l *source.Line) error {
+			if l.Err != nil || !l.IsObject() {
+				return nil //nolint:nilerr // it is reported when the file is sent
+			}
+			if key, _, _ := loader.Identify(name, l.Text); key != "" {
+				c.add(key, all || hasColumn(l.Text, "ACL"))
+			}
+			return nil
+		})
+	})
+}
+
+// checkACL returns an error for an object that may have been private. It does so in a closed class too, because a later
+// import of the schema export would open that.
+func (s *sender) checkACL(id string) error {
+	if s.gaps == nil || s.op != "" || s.name != loader.Objects || s.Mode == Verify || s.NeedsACLs == nil {
+		return nil
+	}
+	if c := s.gaps.acls[s.class]; c == nil || !c.lacks(id) || !s.NeedsACLs(s.class) {
+		return nil
+	}
+	return fmt.Errorf("no source has its ACL, so it may have been private: add the data export, or --without-acls=%s if such rows were public or you keep the class closed", s.class)
 }
 
 // hasRules reports whether each of the sender's lines holds the rules of the class that its key names.

@@ -34,6 +34,8 @@ type assumptions struct {
 	Rules map[string]string `json:"rules"`
 	// ByClient means that a client's save has opened the class, and no import has dealt with that yet.
 	ByClient bool `json:"byClient,omitempty"`
+	// BySource means that an import had the permissions of the class, so the assumed ones are those of its source.
+	BySource bool `json:"bySource,omitempty"`
 }
 
 func assumptionsOf(rules *data.Object) assumptions {

@@ -25,7 +25,7 @@ type Access string
 const (
 	AccessChosen  Access = "chosen"  // an operator or an earlier import has stored its permissions
 	AccessClosed  Access = "closed"  // it waits for them
-	AccessAssumed Access = "assumed" // the server has stored open ones, because the class was open before
+	AccessAssumed Access = "assumed" // some are open only because the class was open before
 	AccessOpen    Access = "open"    // it has none, and its app is outdated
 )
 
@@ -59,8 +59,10 @@ func (m Importer) Prepare(ctx context.Context, c Imported) (access Access, wasOp
 				a.set(op, value)
 			}
 		}
-		access = m.accessOf(a)
-		return !m.DryRun && (len(a.changes) > 0 || a.old.Version == 0 && isOwn(c.Class) && !m.Outdated)
+		confirms := c.Unnamed != UnnamedUnknown && !a.BySource && len(a.Rules) > 0
+		a.BySource = a.BySource || confirms
+		access = m.accessOf(c.Class, a)
+		return !m.DryRun && (confirms || len(a.changes) > 0 || a.old.Version == 0 && isOwn(c.Class) && !m.Outdated)
 	})
 	return access, wasOpen && !m.DryRun, err
 }
@@ -86,12 +88,14 @@ func (m Importer) assumed(c Imported, a *assumer) map[string]string {
 	return values
 }
 
-func (m Importer) accessOf(a *assumer) Access {
+func (m Importer) accessOf(class string, a *assumer) Access {
 	has := func(is func(op string) bool) bool { return slices.ContainsFunc(objectOperations(), is) }
 	switch {
+	case !a.BySource && (m.isOpenUnasked(class, OpFind, a) || m.isOpenUnasked(class, OpGet, a)):
+		return AccessAssumed
 	case len(a.changes) > 0: // this import has closed something
 		return AccessClosed
-	case has(func(op string) bool { return a.chosen[op] != nil }):
+	case a.BySource, has(func(op string) bool { return a.chosen[op] != nil }):
 		return AccessChosen
 	case m.Outdated:
 		return AccessOpen
@@ -100,6 +104,12 @@ func (m Importer) accessOf(a *assumer) Access {
 	default:
 		return AccessClosed
 	}
+}
+
+// isOpenUnasked reports whether everybody may perform an operation although nobody has chosen that.
+func (m Importer) isOpenUnasked(class, op string, a *assumer) bool {
+	byDefault := m.Outdated && a.current(op) == "" && slices.Contains(openAtLeanCloud(class), op)
+	return byDefault || a.chosen[op] == nil && a.current(op) == grantAll
 }
 
 // Finish records that no node uses the permissions any more that a client gave a class by creating it.

@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/virtual"
 )
 
@@ -105,5 +107,30 @@ func TestUnnamedOperationsFollowTheSource(t *testing.T) {
 		if h.prepared(t, step.Imported); h.storedRules(t, step.Class) != step.want {
 			t.Errorf("%+v: got %s", step, h.storedRules(t, step.Class))
 		}
+	}
+}
+
+func TestUpgradedClassIsAssumedUntilItsReadersAreChosen(t *testing.T) {
+	h := newObjects()
+	if _, err := classes.StoreOpenRules(t.Context(), h.data, app.ID, []string{"Post", "Tea"}, true); err != nil {
+		t.Fatal(err)
+	}
+	access := func(class string) classes.Access {
+		return h.prepared(t, classes.Imported{Class: class, Unnamed: classes.UnnamedUnknown})
+	}
+	for _, op := range []string{"delete", "find", "get"} {
+		if got := access("Post"); got != classes.AccessAssumed {
+			t.Errorf("before %s is set, the class is %s", op, got)
+		}
+		if _, err := (chosenRules{h.data}).Save(t.Context(), &data.Save{
+			Place: data.Place{App: app.ID, Class: classes.PermissionClass, ID: "Post"}, By: data.Asker{Node: true},
+			Changes: []data.Change{{Path: op, Op: jsonop.Set, Value: json.RawMessage(`{"*":true}`)}},
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	h.prepared(t, classes.Imported{Class: "Tea", Unnamed: classes.UnnamedOpen})
+	if post, tea := access("Post"), access("Tea"); post != classes.AccessChosen || tea != classes.AccessChosen {
+		t.Errorf("Post is %s, and Tea is %s", post, tea)
 	}
 }

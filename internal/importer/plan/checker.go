@@ -126,7 +126,7 @@ func (c *checker) isRepeated(e *Entry) bool {
 // declare reads a conversation's own record, which comes first. A conversation without one must be in the cluster.
 func (c *checker) declare(e *Entry) error {
 	if e.unmapped != "" {
-		if err := c.plan.addOutside(Reference{Conversation: e.unmapped}); err != nil {
+		if err := c.plan.addUnmapped(e); err != nil {
 			return err
 		}
 	}

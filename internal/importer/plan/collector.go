@@ -236,7 +236,7 @@ func (c *collector) encode(from origin, r format.Record) bool {
 func (c *collector) sort(from origin, order uint64, r format.Record) error {
 	var unmapped wire.ConversationID
 	if c.ids != nil {
-		unmapped = c.ids.unmappedDeletion(r)
+		unmapped = c.ids.unmappedDeletion(r, c.source.Reader.Partial)
 		c.ids.apply(r)
 	}
 	if !c.encode(from, r) {

@@ -71,7 +71,11 @@ func (m *IDMap) checkDeletion(id wire.ConversationID) error {
 // unmappedDeletion returns the conversation that a deletion names, if only the cluster can confirm its id. An earlier
 // import may have derived another id, and have written that to a map that this one lacks. A deletion inside a
 // conversation needs no check, because its shard refuses it if the conversation is missing.
-func (m *IDMap) unmappedDeletion(record format.Record) wire.ConversationID {
+//
+// If the record names the users of a direct chat, the result is the id of their chat. The deletion can then have missed
+// only if that chat exists. A service's export also has deleted chats that were never imported, and may not name their
+// users. Such a chat is not checked until the app has counted a mapping.
+func (m *IDMap) unmappedDeletion(record format.Record, ofService bool) wire.ConversationID {
 	var id wire.ConversationID
 	switch r := record.(type) {
 	case *format.Conversation:
@@ -89,6 +93,14 @@ func (m *IDMap) unmappedDeletion(record format.Record) wire.ConversationID {
 	known, final := m.declared[id] != "" || m.saved[id] != "", m.conversation(id)
 	if known && final != hashedConversation(id) { // a hash is also what an invalid id gets without any record
 		return ""
+	}
+	if c, ok := record.(*format.Conversation); ok && c.Kind == format.KindDirect {
+		if len(c.Users) == 2 {
+			return m.independentID(c)
+		}
+		if ofService && m.expected == 0 {
+			return ""
+		}
 	}
 	return final
 }

@@ -64,6 +64,7 @@ type IDMap struct {
 	path string
 
 	inFile   int  // how many conversations the file has
+	expected int  // how many the maps of earlier imports have
 	complete bool // see [IDMap.Expect]
 
 	saved      map[wire.ConversationID]wire.ConversationID // from the file
@@ -130,7 +131,9 @@ func (m *IDMap) read(r io.Reader) error {
 
 // Expect says how many conversations earlier imports have added to their maps. If the file has as many, it is their map,
 // and an id that it lacks was never changed. An empty map proves nothing, because not every import has been counted.
-func (m *IDMap) Expect(conversations int) { m.complete = m.inFile > 0 && m.inFile >= conversations }
+func (m *IDMap) Expect(conversations int) {
+	m.expected, m.complete = conversations, m.inFile > 0 && m.inFile >= conversations
+}
 
 // AddedConversations returns how many conversations the file does not have yet.
 func (m *IDMap) AddedConversations() int { return len(m.saved) - m.inFile }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/quorate/quorate/internal/importer/format"
 	"github.com/quorate/quorate/internal/importer/spool"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -20,6 +21,30 @@ func (r Reference) append(b []byte) []byte {
 }
 
 func (p *Plan) addOutside(r Reference) error { return p.outside.Add(r.append(nil)) }
+
+// addUnmapped adds the references that [Entry.missedConversation] needs.
+func (p *Plan) addUnmapped(e *Entry) error {
+	if err := p.addOutside(Reference{Conversation: e.unmapped}); err != nil || !state.IsPair(e.unmapped) {
+		return err
+	}
+	return p.addOutside(Reference{Conversation: wire.ConversationID(e.Root)})
+}
+
+// missedConversation returns the id by which a deletion finds nothing, if the conversation may exist under another.
+// See [IDMap.unmappedDeletion].
+func (e *Entry) missedConversation(missing func(Reference) bool) wire.ConversationID {
+	id := e.unmapped
+	if state.IsPair(id) {
+		if missing(Reference{Conversation: id}) {
+			return ""
+		}
+		id = wire.ConversationID(e.Root)
+	}
+	if id == "" || !missing(Reference{Conversation: id}) {
+		return ""
+	}
+	return id
+}
 
 // lookupSize is the number of references in one lookup.
 const lookupSize = 500
@@ -64,9 +89,9 @@ func (p *Plan) remove(missing func(Reference) bool) error {
 	p.digest.Reset()
 	return old.All(func(e *Entry) error {
 		at, name, conversation := p.Position(e), format.Types[e.Type].Name, wire.ConversationID(e.Root)
-		if e.unmapped != "" && missing(Reference{Conversation: e.unmapped}) {
+		if id := e.missedConversation(missing); id != "" {
 			p.observer.Invalid(at, e.Type, fmt.Errorf("%s: the deletion finds no conversation %q, but a direct chat or a topic may have been imported under "+
-				`another id: name the id map of that import with --id-map, or add "kind" if it is a group`, name, e.unmapped))
+				`another id: name the id map of that import with --id-map, or add "kind" if it is a group`, name, id))
 			return nil
 		}
 		if e.stage == userStage || e.deleted {

@@ -43,7 +43,7 @@ func (a app) channel(row translate.Row) {
 func (a app) describe(row translate.Row, c *translate.Chat) {
 	c.Name, c.Created = row.String("name"), row.Time("created_at")
 	c.Count(row, "joined_member_count")
-	c.Muted, c.Deleted = row.Bool("freeze"), row.Bool("is_removed") || c.Deleted
+	c.Muted, c.MarkedDeleted = row.Bool("freeze"), row.Bool("is_removed")
 	if row.IsObject("created_by") {
 		c.Creator = row.Object.Object("created_by").User("user_id")
 	}

@@ -198,7 +198,7 @@ func (a *app) channel(row translate.Row) wire.ConversationID {
 	c.Creator, c.Created, c.Updated = a.userIn(row, "created_by", "created_by_id"), row.Time("created_at"), row.Time("updated_at")
 	c.Muted = row.Bool("frozen")
 	c.Count(row, "member_count")
-	c.Closed, c.Deleted = row.Bool("disabled") || c.Closed, row.Time("deleted_at") != 0 || c.Deleted
+	c.Closed, c.MarkedDeleted = row.Bool("disabled") || c.Closed, row.Time("deleted_at") != 0
 	c.Truncated = max(c.Truncated, row.Time("truncated_at"))
 	c.Policy.SlowSeconds, c.Policy.MentionAll = uint32(min(max(row.Int("cooldown"), 0), maxCooldown)), translate.Member
 	for _, user := range row.Users("id", "member_ids") {

@@ -85,8 +85,7 @@ func (a app) topic(row translate.Row, _ string) {
 	c.Properties = translate.With(description(row), "custom", row.String("CustomString"))
 	c.PrivateProperties = definedData(row, "TopicDefinedData")
 	if kind := row.String("TopicType"); kind == "Private" {
-		c.Deleted = true // every member of the community could read it
-		a.Lost(row.At, "private topics are left out like deleted conversations", 1)
+		c.Withheld = true // every member of the community could read it
 	}
 	row.Skip("ErrorInfo", "LastMsgTime", "NextMsgSeq", "LastInfoTime", "SelfInfo")
 	a.Unread(row.At, row.Object, "topics")

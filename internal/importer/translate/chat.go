@@ -40,6 +40,11 @@ type Chat struct {
 	ListsAll bool
 	// Closed says that the source lets no member read it.
 	Closed bool
+	// MarkedDeleted says that the current row marks it as deleted. If that row is valid, the copy of an earlier import is
+	// deleted too.
+	MarkedDeleted bool
+	// Withheld leaves it out, and keeps the copy of an earlier import.
+	Withheld bool
 	// Truncated hides the messages that were sent until then.
 	Truncated format.Time
 
@@ -155,7 +160,29 @@ func (c *Chat) excludes(user wire.UserID) bool {
 	return c.Users != nil && user != "" && !slices.Contains(c.Users, user)
 }
 
-func (c *Chat) restricted() bool { return c.Muted || c.Closed || c.Deleted || c.targeted }
+func (c *Chat) restricted() bool { return c.Muted || c.Closed || c.leftOut() || c.targeted }
+
+func (c *Chat) leftOut() bool { return c.Deleted || c.Withheld }
+
+// deletion returns the record that deletes the conversation. Its kind and users let the import tell whether an earlier
+// one may have stored it under another id.
+func (c *Chat) deletion() *format.Conversation {
+	record := &format.Conversation{ID: c.ID, Kind: cmp.Or(c.Kind, format.KindGroup)}
+	record.Deleted = true
+	var users []wire.UserID
+	for _, p := range c.people.all {
+		if p.isMember() {
+			users = append(users, p.Member.User)
+		}
+	}
+	if c.Distinct && len(users) <= 2 {
+		record.Kind = format.KindDirect
+		if len(users) == 2 {
+			record.Users = slices.Sorted(slices.Values(users))
+		}
+	}
+	return record
+}
 
 func (o *Output) chooseDirectChats() {
 	direct := map[[2]wire.UserID]*Chat{}
@@ -189,7 +216,11 @@ const (
 
 func (o *Output) sendChat(c *Chat) {
 	if c.Deleted {
-		o.Lost(c.At, "deleted and invalid conversations are not imported", 1)
+		o.emit(c.At, c.deletion())
+		return
+	}
+	if c.Withheld {
+		o.Lost(c.At, "invalid conversations and private topics are not imported", 1)
 		return
 	}
 	in, members := format.InConversation{Conversation: c.ID}, 0

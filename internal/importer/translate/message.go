@@ -58,7 +58,7 @@ type indexed struct {
 func (o *Output) chatOf(i indexed) *Chat { return o.chats.all[i.chat-1] }
 
 func (o *Output) hidden(i indexed) bool {
-	return i.chat != 0 && (i.withheld || o.chatOf(i).Deleted || i.time <= o.chatOf(i).Truncated)
+	return i.chat != 0 && (i.withheld || o.chatOf(i).leftOut() || i.time <= o.chatOf(i).Truncated)
 }
 
 // isSent reports whether a message is imported with its content.

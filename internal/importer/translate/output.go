@@ -122,10 +122,11 @@ func (o *Output) Rows(ctx context.Context, name string, lists []string, visit fu
 			visit(row)
 		}
 		o.LostIf(row.row.halves, row.At, "halves of surrogate pairs in texts become U+FFFD")
+		for _, c := range o.described {
+			c.Withheld = c.Withheld || row.Err() != nil // the field that is wrong may be one that restricts it
+			c.Deleted = c.Deleted || c.MarkedDeleted && row.Err() == nil
+		}
 		if row.Err() != nil {
-			for _, c := range o.described {
-				c.Deleted = true // the field that is wrong may be one that restricts it
-			}
 			o.Invalid(row.At, row.Err())
 		}
 		return errors.Join(o.err, ctx.Err())
