@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -299,4 +300,61 @@ func TestBackupHasTheFilesInABucket(t *testing.T) {
 		ann.sendFile(ann.group("cake", client.Work), "UPLOAD")
 		s.same(store.loseFiles(), 0)
 	})
+}
+
+func TestBackupWithoutBucketFilesSaysSo(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		archive, _ := c.backUpPhoto() // the node has no bucket
+		expect(t, "the backups that lack files", strconv.Itoa(len(sure(archive.Verify(t.Context(), false)).LackFiles)), "2")
+		c.close()
+		for _, missing := range []int{1, 0} {
+			store, c := new(memoryS3), newTestCluster(t, 1)
+			if missing == 0 {
+				store.Store(photoPath, "photo")
+			}
+			store.start(c, "copy", "live")
+			done := sure(archive.Restore(t.Context(), c.remote(testApp), backup.Wanted{}))
+			expect(t, "the missing files", strconv.Itoa(done.MissingFiles), strconv.Itoa(missing))
+			c.close()
+		}
+	})
+}
+
+func TestPassphraseOfAFailedScheduleIsAskedForAgain(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		const passphrase = "four words of passphrase"
+		place := onDisk(t)
+		put := func(to, passphrase string) string {
+			return strconv.Itoa(c.web(c.nodes[0], http.MethodPut, schedulePath, `{"to":"`+to+`","passphrase":"`+passphrase+`"}`, testMaster).Code)
+		}
+		sure(0, os.WriteFile(place.Path+".file", nil, 0o600))
+		expect(t, "a location that cannot be written", put(place.Path+".file/below", passphrase), "409")
+		expect(t, "the repeat", put(place.Path, ""), "428")
+		expect(t, "the passphrase to show", sure(c.remote(testApp).Passphrase(t.Context())), passphrase)
+		expect(t, "the repeat with it", put(place.Path, passphrase), "200")
+		expect(t, "a later schedule", put(place.Path, ""), "200")
+	})
+}
+
+func TestLocationThatTwoNodesHaveNamed(t *testing.T) {
+	bubbleOf(t, 1, func(t *testing.T, c *testCluster) {
+		for _, l := range []backup.Location{{Archive: "loser", Node: "n1"}, {Archive: "winner", Node: "n2"}, {Archive: "winner", Node: "n1"}} {
+			l.To = "/shared"
+			sure(0, c.nodes[0].node.locations.Remember(t.Context(), l))
+		}
+		if all := c.backups().Locations; len(all) != 1 || all[0].Node != "n2" {
+			t.Errorf("the locations are %+v", all)
+		}
+	})
+}
+
+func TestUnencryptedLeavesALocationAsItIs(t *testing.T) {
+	encrypted := onDisk(t)
+	openArchive(t, encrypted, backup.Options{Passphrase: "kept"})
+	for path, want := range map[string]bool{encrypted.Path: true, onDisk(t).Path: false} {
+		archive, err := Backup{To: path, Unencrypted: true}.Open(t.Context(), backup.Options{Make: true, DefaultPassphrase: func() (string, error) { return "kept", nil }})
+		if err != nil || archive.Encrypted() != want {
+			t.Errorf("want it encrypted: %t: %v", want, err)
+		}
+	}
 }

@@ -38,9 +38,7 @@ func (b Backup) every() time.Duration { return cmp.Or(b.Every, 24*time.Hour) }
 // Open opens the archive at b.To. If b names a passphrase file, it overrides opts.Passphrase. A new archive needs a
 // passphrase, unless b is unencrypted.
 func (b Backup) Open(ctx context.Context, opts backup.Options) (*backup.Archive, error) {
-	if opts.RequireEncryption = !b.Unencrypted; b.Unencrypted {
-		opts.DefaultPassphrase = nil
-	}
+	opts.RequireEncryption = !b.Unencrypted
 	if b.PassphraseFile != "" {
 		var err error
 		if opts.Passphrase, err = passphrase.Read(b.PassphraseFile); err != nil {

@@ -58,7 +58,13 @@ func (n *Node) clusterScheduler(s *BackupSchedule, passphrase string) *backups.S
 
 func (n *Node) newScheduler(b Backup, open func(context.Context, backup.Options) (*backup.Archive, error)) *backups.Scheduler {
 	return backups.NewScheduler(backups.Schedule{
-		Destination: b.To, Open: open, Interval: b.every(), Keep: cmp.Or(b.Keep, 7), Encrypted: !b.Unencrypted, IsEmpty: n.restorer.IsEmpty,
+		Open: func(ctx context.Context, opts backup.Options) (*backup.Archive, error) {
+			opts.Reserve = func(size uint64) uint64 {
+				return max(size/100*uint64(n.cfg.Storage.ReservePercent), uint64(n.cfg.Storage.ReserveBytes))
+			}
+			return open(ctx, opts)
+		},
+		Destination: b.To, Interval: b.every(), Keep: cmp.Or(b.Keep, 7), Encrypted: !b.Unencrypted, IsEmpty: n.restorer.IsEmpty,
 		Remember: func(ctx context.Context, l backup.Location) error {
 			ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 			defer cancel()

@@ -242,6 +242,8 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 	case err != nil:
 	case c.JSON:
 		err = e.printJSON(v)
+	case len(v.Damaged) == 0 && len(v.LackFiles) > 0:
+		_, err = fmt.Fprintf(e.stdout, "backups: %d, files: %d, none damaged, backups that lack files in a bucket: %d\n", v.Backups, v.Files, len(v.LackFiles))
 	case len(v.Damaged) == 0 && len(v.Incomplete) > 0:
 		_, err = fmt.Fprintf(e.stdout, "backups: %d, files: %d, none damaged, backups that lack shards: %d\n", v.Backups, v.Files, len(v.Incomplete))
 	case len(v.Damaged) == 0:
@@ -249,6 +251,11 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 	default:
 		err = printList(e, false, v.Damaged, "FILE\tPART OF\tSTATE\tBACKUPS", func(d *backup.Damage) []any { return []any{d.File, d.Of, d.State, joined(d.Backups)} })
 	}
+	return c.judge(&v, err)
+}
+
+// judge returns the most urgent fault that a verification has found, or else its error.
+func (c *backupVerifyCmd) judge(v *backup.Verified, err error) error {
 	for _, d := range v.Damaged {
 		switch d.State {
 		case backup.Lost:
@@ -259,6 +266,9 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 	}
 	if err == nil && len(v.Incomplete) > 0 && !c.AllowMissingShards {
 		return fmt.Errorf("shards are missing from backup %s: accept that with --allow-missing-shards", joined(v.Incomplete))
+	}
+	if err == nil && len(v.LackFiles) > 0 {
+		return fmt.Errorf("files in a bucket are missing from backup %s", joined(v.LackFiles))
 	}
 	return err
 }
@@ -321,7 +331,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	if slices.Contains(r.Apps, wire.AppID(p.App)) {
 		warnOfReplacedKey(ctx, e, p)
 	}
-	err = errors.Join(c.printRestored(e, r), rebuild.finish(ctx, r))
+	err = errors.Join(c.printRestored(e, r), rebuild.finish(ctx, r), r.CheckFiles())
 	rememberSource(ctx, e, to, archive, backup.Location{To: c.Dir, Awaits: r.Apps})
 	sayMuted(ctx, e, p, "quorate", r.Apps)
 	return err

@@ -44,7 +44,7 @@ func TestNewLocationNeedsAPassphrase(t *testing.T) {
 func TestGeneratedPassphraseIsShownBeforeItIsUsed(t *testing.T) {
 	var said strings.Builder
 	s := new(node.NewBackupSchedule)
-	err := putSchedule(&env{stdout: io.Discard, stderr: &said}, s, "", func(nodeRequest) error {
+	err := putSchedule(&env{stdout: io.Discard, stderr: &said}, s, "", func() (string, error) { return "", nil }, func(nodeRequest) error {
 		if s.Passphrase == "" {
 			return &refusedError{status: http.StatusPreconditionRequired}
 		}
@@ -55,5 +55,25 @@ func TestGeneratedPassphraseIsShownBeforeItIsUsed(t *testing.T) {
 	})
 	if err != nil || len(s.Passphrase) < 20 {
 		t.Errorf("the passphrase is %q: %v", s.Passphrase, err)
+	}
+}
+
+func TestPassphraseOfAFailedRunIsShownAgain(t *testing.T) {
+	var said strings.Builder
+	s := new(node.NewBackupSchedule)
+	err := putSchedule(&env{stdout: io.Discard, stderr: &said}, s, "", func() (string, error) { return "EARLIER", nil }, func(nodeRequest) error {
+		if s.Passphrase == "" {
+			return &refusedError{status: http.StatusPreconditionRequired}
+		}
+		return nil
+	})
+	if err != nil || s.Passphrase != "EARLIER" || !strings.Contains(said.String(), "EARLIER") {
+		t.Errorf("the passphrase is %q: %v: %s", s.Passphrase, err, &said)
+	}
+}
+
+func TestVerifyFailsWithoutBucketFiles(t *testing.T) {
+	if err := new(backupVerifyCmd).judge(&backup.Verified{LackFiles: []string{"ID"}}, nil); err == nil || !strings.Contains(err.Error(), "bucket") {
+		t.Errorf("the result is %v", err)
 	}
 }

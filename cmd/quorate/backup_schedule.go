@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"os"
+	"time"
 
 	"github.com/quorate/quorate/internal/passphrase"
 	"github.com/quorate/quorate/node"
@@ -49,11 +50,12 @@ func encryptionOf(s *node.BackupSchedule) string {
 }
 
 // putSchedule sets a schedule through send. If the location is new and the cluster has no passphrase, it supplies the
-// one in file, or else generates one.
+// one in file, or else generates one. After a failed run it takes that run's passphrase, which kept returns, because
+// some node may have encrypted its location with it.
 //
 // It prints a generated passphrase before it sends it. Otherwise an interruption could leave backups that nobody can
 // restore.
-func putSchedule(e *env, s *node.NewBackupSchedule, file string, send func(nodeRequest) error) error {
+func putSchedule(e *env, s *node.NewBackupSchedule, file string, kept func() (string, error), send func(nodeRequest) error) error {
 	q := nodeRequest{method: http.MethodPut, path: schedulePath, body: s}
 	err := send(q)
 	if refused, ok := errors.AsType[*refusedError](err); !ok || refused.status != http.StatusPreconditionRequired {
@@ -65,7 +67,10 @@ func putSchedule(e *env, s *node.NewBackupSchedule, file string, send func(nodeR
 		}
 		return send(q)
 	}
-	s.Passphrase = rand.Text()
+	if s.Passphrase, err = kept(); err != nil {
+		return err
+	}
+	s.Passphrase = cmp.Or(s.Passphrase, rand.Text())
 	e.say(`
 The backups are encrypted with this passphrase, which is not shown again:
 
@@ -84,7 +89,11 @@ func putRestoredSchedule(ctx context.Context, e *env, p profile, s *node.NewBack
 			return err
 		}
 	}
-	return putSchedule(e, s, file, func(q nodeRequest) error { return p.requestWithRetry(ctx, q, into) })
+	remote, err := p.remote(e, time.Minute)
+	if err != nil {
+		return err
+	}
+	return putSchedule(e, s, file, func() (string, error) { return remote.Passphrase(ctx) }, func(q nodeRequest) error { return p.requestWithRetry(ctx, q, into) })
 }
 
 func (c *backupScheduleCmd) request() (nodeRequest, error) {
@@ -106,6 +115,14 @@ func (c *backupScheduleCmd) request() (nodeRequest, error) {
 	}
 }
 
+func (c *backupScheduleCmd) keptPassphrase(ctx context.Context, e *env) (string, error) {
+	remote, err := c.remote(e)
+	if err != nil {
+		return "", err
+	}
+	return remote.Passphrase(ctx)
+}
+
 // Run shows, sets or removes the schedule.
 func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 	q, err := c.request()
@@ -116,7 +133,7 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 	var all node.Backups
 	send := func(q nodeRequest) error { return c.adminRequest(ctx, e, q, &all) }
 	if s, ok := q.body.(*node.NewBackupSchedule); ok {
-		err = putSchedule(e, s, os.Getenv("QUORATE_PASSPHRASE_FILE"), send)
+		err = putSchedule(e, s, os.Getenv("QUORATE_PASSPHRASE_FILE"), func() (string, error) { return c.keptPassphrase(ctx, e) }, send)
 	} else {
 		err = send(q)
 	}

@@ -48,7 +48,7 @@ func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 	}
 	command := commandFor(local.profilePath())
 	_, err = fmt.Fprintf(e.stdout, upSummary, local.cfg.Node, p.PublicURL, console, command, p.App, local.profilePath(), backups, next)
-	return err
+	return errors.Join(err, local.lacking)
 }
 
 const upSummary = `

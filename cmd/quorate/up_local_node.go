@@ -30,6 +30,7 @@ type localNode struct {
 	profile  profile                     // the connection settings for commands; has keys only after [localNode.saveProfile]
 	exited   func(context.Context) error // returns an error if the node's process has ended; may be nil
 	restored bool                        // a restore has just replaced the temporary keys that the cluster was created with
+	lacking  error                       // names the files that this restore could not bring back
 }
 
 func openLocalNode(config string) (*localNode, error) {

@@ -43,6 +43,8 @@ type restoreProgress struct {
 	Cluster string `json:"cluster,omitempty"` // from --cluster, or else from the backup
 	Loaded  bool   `json:"loaded,omitempty"`  // all data is in the cluster
 	Opened  bool   `json:"opened,omitempty"`  // the restored apps are in service
+	// MissingFiles is [backup.Restored.MissingFiles].
+	MissingFiles int `json:"missing_files,omitempty"`
 	// Schedule is the backup schedule stored in the backup. It is cleared once the cluster has a schedule.
 	Schedule *node.BackupSchedule `json:"schedule,omitempty"`
 }
@@ -223,7 +225,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	to, err := local.profile.remote(e, c.Timeout)
 	if err == nil && !progress.Loaded {
 		progress.Loaded = true
-		if err = loadBackup(ctx, e, archive, to, m); err == nil {
+		if progress.MissingFiles, err = loadBackup(ctx, e, archive, to, m); err == nil {
 			err = progress.store(c.Dir)
 		}
 	}
@@ -234,6 +236,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 		return fmt.Errorf("restore backup %s: %w", m.ID, err)
 	}
 	progress.Opened, local.restored = true, true
+	local.lacking = (&backup.Restored{Backup: m.ID, MissingFiles: progress.MissingFiles}).CheckFiles()
 	if err := cmp.Or(progress.store(c.Dir), local.await(ctx, e, c.Timeout)); err != nil {
 		return err
 	}
@@ -247,7 +250,7 @@ func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	return err
 }
 
-func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) error {
+func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.Target, m *backup.Manifest) (missingFiles int, _ error) {
 	e.say("Restoring backup %s of cluster %s. If this is interrupted, repeat the command.", m.ID, m.Cluster)
 	r, err := archive.Recover(ctx, to, m)
 	if err == nil {
@@ -260,5 +263,5 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 			}
 		}
 	}
-	return err
+	return r.MissingFiles, err
 }

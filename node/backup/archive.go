@@ -28,10 +28,18 @@ var ErrNone = errors.New("there is no backup")
 type Archive struct {
 	location Place
 	opts     Options
+	limits   limits
 	keys     []byte      // the source of cipher and nameKey
 	cipher   cipher.AEAD // nil if the archive is not encrypted
 	nameKey  []byte      // the HMAC key for chunk names
 	warned   sync.Map    // names of the damaged files that were already reported; avoids repeated warnings when a restore reads a file again
+}
+
+// limits keep a manifest readable, and the memory for it bounded.
+type limits struct {
+	objectBytes   int // the size of any object
+	bucketEntries int // the bytes of a manifest that list files in buckets
+	bucketParts   int // the parts of those files
 }
 
 // Options configure an Archive.
@@ -55,6 +63,9 @@ type Options struct {
 	// KeepFor is how long new backups are meant to be kept. The archive records this value in [Manifest.KeepFor], but
 	// does not enforce it. Only a schedule sets it.
 	KeepFor time.Duration
+	// Reserve returns the space that a node would keep free on a disk of the given size. A backup to a directory copies
+	// files from buckets only while well more than that is free. The default is a node's default, 5%.
+	Reserve func(size uint64) uint64
 	// Cache holds summaries of the backups' manifests. It can be shared with an earlier Archive of the same location.
 	Cache *Cache
 	// Say receives progress messages and warnings, such as about damage that a read has corrected.
@@ -71,8 +82,11 @@ func newArchive(place Place, opts Options) *Archive {
 	if opts.Say == nil {
 		opts.Say = func(string, ...any) {}
 	}
+	if opts.Reserve == nil {
+		opts.Reserve = func(size uint64) uint64 { return size / 20 }
+	}
 	opts.Cache = cmp.Or(opts.Cache, new(Cache))
-	return &Archive{location: place, opts: opts}
+	return &Archive{location: place, opts: opts, limits: limits{objectBytes: maxObjectBytes, bucketEntries: maxBucketEntryBytes, bucketParts: maxBucketParts}}
 }
 
 // Open opens an archive.

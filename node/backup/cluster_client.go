@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/internal/erased"
@@ -106,10 +107,19 @@ func (r Remote) check(ctx context.Context, s Step) ([]erased.Record, error) {
 	return result.Erasures, err
 }
 
+// unknownStep is how release 0.6.0 refuses a [StepProgress], which names no app.
+const unknownStep = "app  is not being restored"
+
+// errOldNode refuses a node that would neither mute a copy nor know a [FilePlan].
+var errOldNode = errors.New("the node runs an earlier release: finish the upgrade, or use 0.6.0's command")
+
 // Progress implements Target.
 func (r Remote) Progress(ctx context.Context, s Step) (Progress, error) {
 	var result StepResult
 	err := r.call(ctx, PathStep, s, &result)
+	if err != nil && strings.Contains(err.Error(), unknownStep) {
+		err = errOldNode
+	}
 	return result.Progress, err
 }
 

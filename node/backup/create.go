@@ -57,6 +57,8 @@ type creation struct {
 
 	chunks  *batch
 	hasData bool // some row holds real data of an app; see [Catalog.isData]
+
+	bucketEntries, bucketParts int // see [limits]
 }
 
 // Create makes a backup. It reads all of the cluster's data, but writes only the chunks that the archive does not have
@@ -269,7 +271,9 @@ func (c *creation) noteFile(key, value []byte) {
 		} else if content.Until == 0 {
 			f.Row = xxhash.Sum64(value)
 		}
-		c.m.Files = append(c.m.Files, f)
+		if f.Bucket == "" || c.mayList(&f) {
+			c.m.Files = append(c.m.Files, f)
+		}
 	}
 }
 
@@ -322,7 +326,7 @@ func (c *creation) storeParts(ctx context.Context, r io.Reader, f *File) (Chunk,
 	for left := f.Size; left > 0; left -= partBytes {
 		part := make([]byte, min(left, partBytes))
 		if _, err := io.ReadFull(io.TeeReader(r, hash), part); err != nil {
-			return Chunk{}, err
+			return Chunk{}, fmt.Errorf("%w: %w", errDownload, err)
 		}
 		if err := c.store(ctx, part, &f.Parts); err != nil {
 			return Chunk{}, err

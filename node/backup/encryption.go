@@ -101,11 +101,15 @@ func (a *Archive) write(ctx context.Context, name string, data []byte) (int, err
 
 // writeWith is like write, but stores the file by calling put.
 func (a *Archive) writeWith(ctx context.Context, put func(context.Context, string, []byte) error, name string, data []byte) (int, error) {
+	size := len(data)
 	data = s2.EncodeBetter(nil, data)
 	if a.cipher != nil {
 		data = a.cipher.Seal(nil, nil, data, []byte(name))
 	}
 	file := encodeParity(data)
+	if size = max(size, len(file)); size > a.limits.objectBytes {
+		return 0, fmt.Errorf("write %s: it has %d MiB, which is more than a restore can read", name, size>>20)
+	}
 	if err := put(ctx, name, file); err != nil {
 		return 0, fmt.Errorf("write %s: %w", name, err)
 	}

@@ -35,8 +35,10 @@ type Manifest struct {
 	// KeepFor is how long the backup is meant to be kept, according to the schedule that made it. It is 0 for a
 	// manual backup, and for all backups of releases that did not record it.
 	KeepFor time.Duration `json:"keep_for,omitempty"`
-	// BucketError says why some files in a bucket could not be read.
+	// BucketError says why some files in a bucket were not copied.
 	BucketError string `json:"bucket_error,omitempty"`
+	// Unlisted counts each app's files in buckets for which Files had no room.
+	Unlisted map[wire.AppID]int `json:"unlisted,omitempty"`
 }
 
 // Scheduled reports whether a schedule is known to have made the backup.

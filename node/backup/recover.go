@@ -78,12 +78,12 @@ type Recovery struct {
 // run restores the chosen backup. It rebuilds the whole cluster if that is empty.
 func (r *restoration) run(ctx context.Context) (err error) {
 	progress := InUse
-	if r.Recovery != nil && r.App == "" && r.Conversation == "" {
+	if r.Recovery != nil { // also for a part of the backup, because an earlier release refuses the step
 		if progress, err = r.to.Progress(ctx, r.stepFor(StepProgress, cluster.App{})); err != nil {
 			return err
 		}
 	}
-	if progress == InUse {
+	if progress == InUse || r.App != "" || r.Conversation != "" {
 		return r.load(ctx, r.repeatErasures, r.step(StepEnd))
 	}
 	if err := r.Recovery.Check(r.m); err != nil {

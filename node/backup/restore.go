@@ -99,6 +99,8 @@ type Restored struct {
 
 	// FromBucketToDisks counts the files that were in a bucket, and are now on the nodes' disks: see [FilePlan].
 	FromBucketToDisks int `json:"from_bucket_to_disks,omitempty"`
+	// MissingFiles counts the files that were in a bucket, and that neither the backup nor the bucket has.
+	MissingFiles int `json:"missing_files,omitempty"`
 
 	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // the shards that the backup lacks
 
@@ -120,6 +122,8 @@ type restoration struct {
 	erasures []state.Erasure     // those that the restore repeats
 
 	moved map[files.Place]files.Content // the files that have left their bucket
+
+	bucketKept, bucketLost bool // a bucket still had some file; it lacked one
 }
 
 // Restore restores a backup into a cluster. Repeating the call completes an interrupted restore.
@@ -143,7 +147,8 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 // load restores the apps' data, and then runs the given final steps.
 func (r *restoration) load(ctx context.Context, last ...func(context.Context) error) error {
 	for _, step := range append([]func(context.Context) error{
-		r.checkMissing, r.chooseApps, r.checkTarget, r.warnOfRevokedKeys, r.step(StepBegin), r.restoreFiles, r.restoreRows, r.rebuildChatLists, r.restoreSettings,
+		r.checkMissing, r.chooseApps, r.checkTarget, r.warnOfRevokedKeys, r.step(StepBegin), r.restoreFiles, r.countMissingFiles,
+		r.restoreRows, r.rebuildChatLists, r.restoreSettings,
 	}, last...) {
 		if err := step(ctx); err != nil {
 			return err

@@ -54,6 +54,7 @@ func (m *pointInTime) open(ctx context.Context) (*Manifest, error) {
 	}
 	all := slices.SortedStableFunc(slices.Values(slices.Concat(base.Files, next.Files)), order)
 	next.Files = slices.CompactFunc(all, func(a, b File) bool { return order(a, b) == 0 })
+	next.BucketError = cmp.Or(next.BucketError, base.BucketError)
 	return next, err
 }
 

@@ -31,6 +31,8 @@ type Verified struct {
 	Damaged []*Damage `json:"damaged"`
 
 	Incomplete []string `json:"incomplete,omitempty"` // the backups that lack shards
+	// LackFiles lists the backups that lack files in a bucket.
+	LackFiles []string `json:"lack_files,omitempty"`
 }
 
 // verification is a run of [Archive.Verify].
@@ -88,6 +90,10 @@ func (v *verification) backup(ctx context.Context, id string) error {
 	if len(m.Missing) > 0 {
 		v.warnIfIncomplete(m)
 		v.Incomplete = append(v.Incomplete, id)
+	}
+	if m.lacksBucketFiles() {
+		v.opts.Say("warning: backup %s lacks files in a bucket: %s", id, cmp.Or(m.BucketError, "it was made from stopped nodes"))
+		v.LackFiles = append(v.LackFiles, id)
 	}
 	for c, owner := range m.chunks {
 		if _, err := v.checkOnce(ctx, c.name(), owner, id); err != nil {

@@ -25,6 +25,8 @@ import (
 const (
 	ownerPrefix   = ".quorate/owner/" // key prefix of a marker, followed by the app's id; see ownName for the content
 	maxOwnerBytes = 256
+	// fillerPrefix goes between ownerPrefix and the app's id in the key of a note: see [S3.mayFill].
+	fillerPrefix = ".restored/"
 	// reclaimEvery is how often a node rechecks a marker that named its own cluster.
 	reclaimEvery = time.Hour
 )
@@ -117,20 +119,49 @@ func (s *S3) checkOwner(ctx context.Context, content Content, app wire.AppID) (c
 	return false, &notOwnerError{app: app, bucket: content.Bucket, owner: owner}
 }
 
-// RestoreBucket returns the bucket that a restore may change for an app: the configured one, unless its marker names
-// another cluster. It returns "" if there is none.
+// RestoreBucket returns the bucket that a restore may change for an app, or "" if there is none. That is the configured
+// bucket, if this cluster owns the app's files in it, or nobody does and it had none of them.
 func (s *S3) RestoreBucket(ctx context.Context, app wire.AppID) (string, error) {
-	owner, err := s.readMarker(ctx, Content{Bucket: s.name}, app)
-	if owner != "" {
-		_, err = s.checkOwner(ctx, Content{Bucket: s.name}, app)
+	_, err := s.checkOwner(ctx, Content{Bucket: s.name}, app)
+	may := err == nil
+	if errors.Is(err, ErrNotOwner) {
+		may, err = s.mayFill(ctx, app)
 	}
-	switch {
-	case errors.Is(err, ErrNotOwner):
-		return "", nil
-	case err != nil:
+	if !may {
 		return "", err
 	}
 	return s.name, nil
+}
+
+// mayFill reports whether a copy may put an app's files into a bucket that it does not own. It leaves a note in a bucket
+// that has none of them, because the first restored file ends that state. The note claims nothing.
+func (s *S3) mayFill(ctx context.Context, app wire.AppID) (bool, error) {
+	if owner, err := s.readMarker(ctx, Content{Bucket: s.name}, app); owner != "" || err != nil {
+		return false, err
+	}
+	self, err := s.ownName(ctx, app)
+	if err != nil {
+		return false, err
+	}
+	note := fillerPrefix + app
+	if filler, err := s.readMarker(ctx, Content{Bucket: s.name}, note); filler == self || err != nil {
+		return err == nil, err
+	}
+	for _, err := range s.bucket.Keys(ctx, Place{App: app}.key()) {
+		return false, s.unlessForbidden(ctx, err)
+	}
+	if err := writeMarker(ctx, s.bucket, note, self); err != nil {
+		return false, s.unlessForbidden(ctx, err)
+	}
+	filler, err := s.readMarker(ctx, Content{Bucket: s.name}, note)
+	return filler == self, err
+}
+
+func (s *S3) unlessForbidden(ctx context.Context, err error) error {
+	if err == nil || objectstore.Status(err) == http.StatusForbidden {
+		return nil
+	}
+	return bucketError(ctx, s.bucket, s.name, err)
 }
 
 // RemoveRestored deletes a file that a restore may have written, because its owner was erased after the backup.

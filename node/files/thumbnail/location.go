@@ -16,6 +16,8 @@ const (
 	MaxPhotoBytes = 256 << 20
 	// maxEdits bounds the pieces of metadata in one photo. Phones write about ten.
 	maxEdits = 4096
+	// tiffHead is the size of a TIFF file's header, in which no directory or value can lie.
+	tiffHead = 8
 	// emptyXMP replaces XMP data where a format has no way to skip it.
 	emptyXMP = `<x:xmpmeta xmlns:x="adobe:ns:meta/"/>`
 )
@@ -250,16 +252,32 @@ func (s *stripper) tiff() {
 		}
 	}
 	entries := s.directory(positions, order)
+	if !isGPSDirectory(entries, order) {
+		return
+	}
 	for entry := range slices.Chunk(entries, 12) {
 		s.eraseValue(entry, order, nil, 0)
 	}
 	s.erase(positions, 2+int64(len(entries)), nil, 0)
 }
 
+// isGPSDirectory reports whether most entries are of the kinds that a GPS directory has. An editor may have left a
+// pointer to one that now leads to pixels, or to another directory.
+func isGPSDirectory(entries []byte, order binary.ByteOrder) bool {
+	const maxEntries, lastTag, lastType, maxValues = 256, 31, 12, 4096
+	count, plausible := len(entries)/12, 0
+	for entry := range slices.Chunk(entries, 12) {
+		if kind := order.Uint16(entry[2:]); order.Uint16(entry) <= lastTag && kind >= 1 && kind <= lastType && order.Uint32(entry[4:]) <= maxValues {
+			plausible++
+		}
+	}
+	return count <= maxEntries && 2*plausible > count
+}
+
 // directory returns the whole entries of a TIFF directory: | count (2 bytes) | entries |.
 func (s *stripper) directory(at int64, order binary.ByteOrder) []byte {
 	count := s.read(at, 2)
-	if len(count) < 2 {
+	if at < tiffHead || len(count) < 2 {
 		return nil
 	}
 	entries := s.read(at+2, 12*int64(order.Uint16(count)))
@@ -269,7 +287,8 @@ func (s *stripper) directory(at int64, order binary.ByteOrder) []byte {
 // eraseValue erases the value of a TIFF entry, unless it is within the entry.
 func (s *stripper) eraseValue(entry []byte, order binary.ByteOrder, head []byte, fill byte) {
 	sizes := [...]int64{0, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 0} // by type
-	if length := sizes[min(int(order.Uint16(entry[2:])), len(sizes)-1)] * int64(order.Uint32(entry[4:])); length > 4 {
-		s.erase(int64(order.Uint32(entry[8:])), length, head, fill)
+	at := int64(order.Uint32(entry[8:]))
+	if length := sizes[min(int(order.Uint16(entry[2:])), len(sizes)-1)] * int64(order.Uint32(entry[4:])); length > 4 && at >= tiffHead {
+		s.erase(at, length, head, fill)
 	}
 }

@@ -94,3 +94,16 @@ func FuzzLocationEdits(f *testing.F) {
 		}
 	})
 }
+
+func TestStaleGPSPointerErasesNothing(t *testing.T) {
+	const pixels = 26 // after a directory with one entry
+	for _, fill := range []string{"\x00", "\x01\x00", "\x02\x00\x00\x00", "\x80\x7f\x10"} {
+		for _, pointer := range []uint32{0, 4, 8, pixels} {
+			photo := binary.LittleEndian.AppendUint32([]byte("II*\x00\x08\x00\x00\x00\x01\x00\x25\x88\x04\x00\x01\x00\x00\x00"), pointer)
+			photo = append(photo, "\x00\x00\x00\x00"+strings.Repeat(fill, 1000)...)
+			if got, err := stripped(photo); err != nil || !bytes.Equal(got, photo) {
+				t.Errorf("pixels %q, pointer %d: the photo has changed: %v", fill, pointer, err)
+			}
+		}
+	}
+}

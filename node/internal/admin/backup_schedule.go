@@ -89,8 +89,7 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	// The check may encrypt a location with the passphrase and then fail, so the first passphrase is kept at once.
-	keep := backups.KeepPassphrase(request.Passphrase)
-	if keep.Value != "" && backups.KeptPassphrase(h.meta.Table()) == "" && !proposeMeta(rw, r, h.meta, keep) {
+	if backups.KeptPassphrase(h.meta.Table()) == "" && !h.keepPassphrase(rw, r, request.Passphrase, true) {
 		return
 	}
 	if err := h.check(r.Context(), &request); err != nil {
@@ -103,9 +102,18 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 	command, err := backups.StoreSchedule(h.meta.Table(), schedule)
 	if err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
-	} else if (keep.Value == "" || proposeMeta(rw, r, h.meta, keep)) && proposeMeta(rw, r, h.meta, command) {
+	} else if h.keepPassphrase(rw, r, request.Passphrase, false) && proposeMeta(rw, r, h.meta, command) {
 		h.list(rw, r)
 	}
+}
+
+// keepPassphrase stores a passphrase, unless it is empty. It responds and returns false if that fails.
+func (h *BackupSchedule) keepPassphrase(rw http.ResponseWriter, r *http.Request, passphrase string, unused bool) bool {
+	first, second := backups.KeepPassphrase(passphrase), backups.MarkPassphrase(unused)
+	if unused { // so that an interruption leaves the mark
+		first, second = second, first
+	}
+	return passphrase == "" || proposeMeta(rw, r, h.meta, first) && proposeMeta(rw, r, h.meta, second)
 }
 
 // check makes each node that will write backups test the location. The first test of a new location creates the
@@ -165,7 +173,7 @@ func (h *BackupSchedule) followLocation(ctx context.Context, s *adminapi.BackupS
 	case !kept && slices.ContainsFunc(found, func(r backups.Response) bool { return r.Encrypted }):
 		return http.StatusConflict, errors.New(`the location is encrypted: give its passphrase with --passphrase-file ("passphrase_file" or "passphrase")`)
 	}
-	return useKeptPassphrase(h.meta.Table(), s, kept)
+	return useKeptPassphrase(h.meta.Table(), s, kept && !backups.PassphraseIsUnused(h.meta.Table()))
 }
 
 func useKeptPassphrase(table *cluster.Table, s *adminapi.BackupSchedule, exists bool) (int, error) {

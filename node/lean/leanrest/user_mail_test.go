@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -278,4 +279,27 @@ func TestWeChatOverREST(t *testing.T) {
 	logIn(api.Code(ann)).no(http.StatusTooManyRequests, 429)
 	w.app.Settings["users.wechat.mini.secret"] = strings.Repeat("f", 32)
 	logIn(api.Code(ann)).refusedWith(t, 252, "Invalid Weixin session: the app's WeChat settings do not work; the node's log has the cause")
+}
+
+func TestMutedAppSendsNoMailAndCallsNoWebhook(t *testing.T) {
+	var calls atomic.Int64
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { calls.Add(1) }))
+	defer server.Close()
+	for _, byWebhook := range []bool{false, true} {
+		w := newMailWorld(t)
+		if byWebhook {
+			w.rest = Handler(w.world, people.Options{Ask: people.Servers(outbound.New(server.URL))}, nil)
+			delete(w.app.Settings, "users.mail.server")
+			w.app.Settings["users.webhook"] = server.URL
+		}
+		w.client(post, "/1.1/users", annSignsUp).ok(nil)
+		for sent, muted := range []string{"on", ""} {
+			w.app.Settings["copy.muted"] = muted
+			w.now += time.Hour.Milliseconds()
+			got := w.client(post, "/1.1/requestPasswordReset", fmt.Sprintf(`{"email":%q}`, annMail))
+			if count := len(w.smtp.Mails()) + int(calls.Load()); count != sent {
+				t.Errorf("webhook %t, muted %q: %d were sent: %s", byWebhook, muted, count, got.text)
+			}
+		}
+	}
 }

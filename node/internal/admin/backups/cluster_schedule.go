@@ -37,6 +37,21 @@ func KeepPassphrase(passphrase string) cluster.PutSetting {
 	return cluster.PutSetting{Key: settingPassphrase, Value: passphrase}
 }
 
+// settingUnused is the cluster setting that says that the kept passphrase is from a request that has failed. Its sender
+// may have thrown it away, so the next schedule must name a passphrase again.
+const settingUnused = "backup.passphrase-unused"
+
+// PassphraseIsUnused reports whether no schedule has been set with the passphrase that the cluster keeps.
+func PassphraseIsUnused(table *cluster.Table) bool { return table.Setting(settingUnused) != "" }
+
+// MarkPassphrase returns the command that decides [PassphraseIsUnused].
+func MarkPassphrase(unused bool) cluster.PutSetting {
+	if unused {
+		return cluster.PutSetting{Key: settingUnused, Value: "on"}
+	}
+	return cluster.PutSetting{Key: settingUnused}
+}
+
 // defaultWriters is how many nodes make backups if the schedule names no nodes. If the backups go to a local disk, each
 // of these nodes reads all data. So the number must not grow with the cluster.
 const defaultWriters = 3

@@ -71,7 +71,7 @@ func storeLocation(ctx context.Context, meta *cluster.Meta, l *backup.Location) 
 // Remember adds a location, unless it is known. Of l.Awaits, it keeps the apps that are muted.
 //
 // The location replaces one at the same path that had no name, or that the same node's schedule has used: the directory
-// was emptied. A disk that only comes and goes is remembered again when it is back.
+// was emptied, or two nodes have named it at once. A disk that only comes and goes is remembered again when it is back.
 func (s *Locations) Remember(ctx context.Context, l backup.Location) error {
 	if !filepath.IsAbs(l.To) && !strings.HasPrefix(l.To, "s3://") {
 		return adminapi.Conflict("the location is %q, expected an absolute directory or s3://bucket/prefix", l.To)
@@ -84,7 +84,7 @@ func (s *Locations) Remember(ctx context.Context, l backup.Location) error {
 	l.Awaits, l.Erasures = l.Awaits[:min(len(l.Awaits), maxAwaited)], ""
 	switch i := findLocation(all, l.ID()); {
 	case i >= 0 && len(all[i].Awaits) == 0:
-		return nil
+		return s.forgetReplaced(ctx, all, &l)
 	case i < 0 && len(all) >= maxLocations:
 		return adminapi.Conflict(`the cluster remembers %d backup locations already: remove those that are gone with "quorate backup forget"`, len(all))
 	}

@@ -152,6 +152,7 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	}
 	status.Last = backup.TimeOf(m.ID)
 	s.logger.Info("backup created", "id", m.ID, "bytes", m.Bytes, "added", m.Added)
+	forgotten = s.remember(ctx, archive) // another node may have named a new location at the same time
 	return errors.Join(s.prune(ctx, archive, m.ID), m.CheckFiles(), forgotten)
 }
 

@@ -13,6 +13,7 @@ func TestTypes(t *testing.T) {
 		"audio/x-m4a":                     "audio audio/x-m4a true",
 		"video/*":                         "video video/* true",
 		"image/svg+xml":                   "image image/svg+xml false",
+		"image/jxl":                       " image/jxl false",
 		"image/vnd.dwg":                   " image/vnd.dwg false",
 		"image/vnd.adobe.photoshop":       " image/vnd.adobe.photoshop false",
 		"audio/x-mpegurl":                 " audio/x-mpegurl false",

@@ -8,10 +8,10 @@ import (
 // playable lists, for each top-level media type, the subtypes that phones or browsers can show or play. The prefix "x-"
 // is omitted. The top-level type alone does not prove that a file is playable, because it also covers drawings, layered
 // documents and playlists, which only special programs open. The subtype "*" is listed because Android's file pickers
-// report it.
+// report it. JPEG XL is left out, because nodes cannot erase its location.
 var playable = map[string][]string{ //nolint:gochecknoglobals // a table that never changes
 	"image": {
-		"*", "apng", "avif", "bmp", "gif", "heic", "heic-sequence", "heif", "heif-sequence", "icon", "jpeg", "jpg", "jxl",
+		"*", "apng", "avif", "bmp", "gif", "heic", "heic-sequence", "heif", "heif-sequence", "icon", "jpeg", "jpg",
 		"ms-bmp", "pjpeg", "png", "svg+xml", "tiff", "vnd.microsoft.icon", "webp",
 	},
 	"audio": {

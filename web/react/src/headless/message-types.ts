@@ -1,4 +1,10 @@
-import type { Custom, Draft, Message } from "@quorate/client";
+import {
+  parseJson,
+  stringifyJson,
+  type Custom,
+  type Draft,
+  type Message,
+} from "@quorate/client";
 import type { ComponentType } from "react";
 
 /** The props of a message type's view. */
@@ -53,7 +59,7 @@ export function defineMessageType<Data>(
   const defined: MessageType<Data> = {
     ...options,
     draft(value, locale = "en") {
-      const data = JSON.stringify(value);
+      const data = stringifyJson(value);
       const text = summary(parse(decode(data)), locale);
       return {
         elements: [
@@ -79,7 +85,7 @@ export function checkMessageTypes(types: readonly MessageType[]): void {
 
 function decode(data: string): unknown {
   try {
-    return JSON.parse(data);
+    return parseJson(data);
   } catch {
     return data;
   }

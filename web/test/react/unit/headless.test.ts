@@ -36,6 +36,17 @@ test("a message type's draft has its data and its summary", () => {
   expect(() => checkMessageTypes([price, price])).toThrow('"price" twice');
 });
 
+test("a message type keeps the digits of a long integer", () => {
+  const order = defineMessageType({
+    type: "order",
+    parse: (value) => value,
+    summary: String,
+  });
+  const { elements } = order.draft(9007199254740993n);
+  const message = create(MessageSchema, { elements });
+  expect(order.dataOf(message)).toBe(9007199254740993n);
+});
+
 test("features follow the policy, unless the app has chosen", () => {
   const info = {
     kind: Kind.BASIC,
