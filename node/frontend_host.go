@@ -80,12 +80,14 @@ var (
 	_ handover.Registry[frontend.Session] = frontendHost{}
 	_ frontend.AppURLs                    = frontendHost{}
 	_ frontend.BackgroundSubmitter        = frontendHost{}
+	_ frontend.OriginHost                 = frontendHost{}
 	_ frontend.SlotRouter                 = frontendHost{}
 	_ scatter.Divider                     = frontendHost{}
 
 	_ leanrest.Host                           = restHost{}
 	_ frontend.LimitHost                      = restHost{}
 	_ optional.MemoryHost[budget.Pool]        = restHost{}
+	_ frontend.OriginHost                     = restHost{}
 	_ leanrest.HookHost                       = restHost{}
 	_ query.Host                              = restHost{}
 	_ audit.Host                              = restHost{}

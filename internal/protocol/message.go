@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -111,6 +112,7 @@ func Properties(all []state.Property) map[string][]byte {
 	for _, p := range all {
 		out[p.Name] = p.Value
 	}
+	delete(out, properties.Origin)
 	return out
 }
 

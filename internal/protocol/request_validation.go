@@ -9,6 +9,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/jsontext"
@@ -158,6 +159,8 @@ func (k *Checker) Properties(set map[string][]byte) []state.Property {
 		switch total += len(name) + len(value); {
 		case name == "" || len(name) > maxPropertyName:
 			k.Fail(wire.CodeInvalid, "property name of %d bytes, expected 1 to %d", len(name), maxPropertyName)
+		case name == properties.Origin:
+			k.Fail(wire.CodeInvalid, "property %q is reserved", name)
 		case total > maxPropertyBytes:
 			k.Fail(wire.CodeLimit, "properties of more than %d bytes", maxPropertyBytes)
 		case !json.Valid(value) || !utf8.Valid(value):
@@ -177,6 +180,9 @@ func (k *Checker) Properties(set map[string][]byte) []state.Property {
 
 // PropertyNames checks the names of a conversation's properties that are to be removed.
 func (k *Checker) PropertyNames(unset []string) []string {
+	if slices.Contains(unset, properties.Origin) {
+		k.Fail(wire.CodeInvalid, "property %q is reserved", properties.Origin)
+	}
 	if len(unset) > maxProperties {
 		k.Fail(wire.CodeLimit, "%d properties to unset, but the limit is %d", len(unset), maxProperties)
 	}

@@ -11,6 +11,8 @@ import (
 // role in each. Conversations that do not exist are omitted.
 type Kinds struct {
 	Of []wire.ConversationID `json:"of"`
+
+	UniqueID string `json:"unique_id,omitempty"` // of the members for whom [Kind.Planted] is wanted
 }
 
 // KindList is the result of [Kinds], in the order of the query.
@@ -28,6 +30,7 @@ type Kind struct {
 	Role         state.Role          `json:"role,omitempty"`     // the caller's role; RoleNone: not a member
 	Exposure     state.Exposure      `json:"exposure,omitempty"` // how much of the conversation non-members may see
 	Native       bool                `json:"native,omitempty"`   // see [leandoc.IsNative]
+	Planted      bool                `json:"planted,omitempty"`  // see [leandoc.MayBePlanted]
 }
 
 func (q *Kinds) answer(e executor, a *Answer) error {
@@ -44,7 +47,7 @@ func (q *Kinds) answer(e executor, a *Answer) error {
 			return err
 		}
 		k := Kind{Conversation: id, Preset: c.Policy.Preset, Created: c.Created, Expires: c.Expires, Members: c.MemberCount, Exposure: c.Policy.Exposure()}
-		k.Native = leandoc.IsNative(&c)
+		k.Native, k.Planted = leandoc.IsNative(&c), q.UniqueID != "" && leandoc.MayBePlanted(&c, q.UniqueID)
 		if e.user != "" && c.Policy.Members {
 			m, err := e.st.Member(e.app, id, e.user)
 			if err != nil && refusal(err) == kernel.None {

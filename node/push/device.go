@@ -57,9 +57,10 @@ type login struct {
 }
 
 // loginOf returns the login in a device's row. The owner is stored as the first entry of the column "channels".
-func loginOf(row object) (l login) {
+func loginOf(stored *data.Object) (l login) {
 	var channels []wire.UserID
-	if !strings.HasPrefix(row.text("installationId"), classes.NativePrefix) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
+	row := object(stored.Columns)
+	if !classes.IsNativeDevice(stored) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
 		return l
 	}
 	l.owner, l.id, l.device = channels[0], row.text(columnDeviceID), row.text(columnLoginDevice)
@@ -88,7 +89,7 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	if string(o["valid"]) == "false" || now-row.Updated > deviceTTL {
 		return nil
 	}
-	d := &device{row: row, user: user, login: loginOf(o), profile: o.text("deviceProfile"), team: o.text("apnsTeamId")}
+	d := &device{row: row, user: user, login: loginOf(row), profile: o.text("deviceProfile"), team: o.text("apnsTeamId")}
 	if d.profile == defaultProfile {
 		d.profile = ""
 	}

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
@@ -141,9 +140,7 @@ func (r Register) trim(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	rows := slices.DeleteFunc(byUser[string(r.User)], func(row *data.Object) bool {
-		return !strings.HasPrefix(object(row.Columns).text("installationId"), classes.NativePrefix)
-	})
+	rows := slices.DeleteFunc(byUser[string(r.User)], func(row *data.Object) bool { return !classes.IsNativeDevice(row) })
 	slices.SortFunc(rows, func(a, b *data.Object) int { return cmp.Compare(b.Updated, a.Updated) })
 	for _, row := range rows[min(len(rows), maxRegistered):] {
 		if err := r.remove(ctx, object(row.Columns).text("installationId")); err != nil {
@@ -166,7 +163,7 @@ func (r Register) RemoveToken(ctx context.Context, token string) error {
 	}
 	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
 	row, err := r.Store.Holder(ctx, at, "deviceToken", token, by)
-	if err == nil && strings.HasPrefix(object(row.Columns).text("installationId"), classes.NativePrefix) {
+	if err == nil && classes.IsNativeDevice(row) {
 		at.ID = row.ID
 		condition, _ := json.Marshal(map[string]string{"deviceToken": token}) // never fails
 		err = r.Store.Delete(ctx, at, by, condition)

@@ -3,7 +3,9 @@ package push
 import (
 	"testing"
 
+	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 func TestBadgeOfAnUnverifiedDeviceLeavesOutNativeChats(t *testing.T) {
@@ -29,4 +31,13 @@ func TestAppKeepsItsVerifiedSendersInLeanCloudsConversations(t *testing.T) {
 			t.Errorf("the title is %q, want eve", title)
 		}
 	})
+}
+
+func TestIDAloneMakesNoNativeDevice(t *testing.T) {
+	for acl, want := range map[string]wire.UserID{`{}`: "ann", `{"*":{"write":true}}`: ""} {
+		row := &data.Object{Columns: object{"installationId": []byte(`"quorate-1"`), "channels": []byte(`["ann"]`), "ACL": []byte(acl)}}
+		if got := loginOf(row).owner; got != want {
+			t.Errorf("with the ACL %s, the owner is %q, want %q", acl, got, want)
+		}
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/internal/properties"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -48,7 +49,7 @@ func ReadOnly(column string) bool {
 	switch column {
 	case ColumnID, "c", ColumnMembers, ColumnMuted, ColumnLast, "tr", "sys", "unique", ColumnUniqueID, "createdAt", "updatedAt", "ACL",
 		ColumnKind, ColumnTemporary, "tempConv", "tempConvTTL", "ttl", "joined", "joinedAt", "muted",
-		"msg", "bin", "msg_mid", "msg_from", "msg_timestamp", "patch_timestamp", "mention_all", "mention_pids":
+		"msg", "bin", "msg_mid", "msg_from", "msg_timestamp", "patch_timestamp", "mention_all", "mention_pids", properties.Origin:
 		return true
 	default:
 		return false
@@ -116,9 +117,6 @@ func Columns(c *state.ConversationDetail, wanted func(column string) bool, decod
 		} else if !present {
 			delete(all, column)
 		}
-	}
-	if preset == state.PresetTemporary {
-		delete(all, ColumnUniqueID) // it has one only for [IsNative]
 	}
 	set(ColumnID, true, ShownID(c.ID, preset))
 	name, named := nameOf(c.Name, c.Properties)

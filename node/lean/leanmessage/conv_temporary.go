@@ -26,7 +26,6 @@ func (c *client) startTemporary(ctx context.Context, m *leanpb.ConvCommand, crea
 		ttl = maxTTL
 	}
 	create.Preset, create.Unique, create.Rules, create.TTLMillis = state.PresetTemporary, true, state.RulesPreset, ttl*1000
-	c.addUniqueID(create) // see [leandoc.IsNative]
 	r, err := c.host().Unique(ctx, c.header(ctx), create)
 	if err != nil {
 		return nil, startError(err)

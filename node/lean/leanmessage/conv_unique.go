@@ -11,17 +11,11 @@ import (
 // startUnique finds or creates a unique conversation. A set of members has at most one of those.
 func (c *client) startUnique(ctx context.Context, create *state.CreateConversation) (*leanpb.GenericCommand, error) {
 	create.Unique = true
-	unique := c.addUniqueID(create)
+	unique := leandoc.UniqueID(append(create.Members, c.user))
+	create.Properties = append(create.Properties, state.Property{Name: leandoc.ColumnUniqueID, Value: []byte(`"` + unique + `"`)})
 	r, err := c.host().Unique(ctx, c.header(ctx), create)
 	if err != nil {
 		return nil, startError(err)
 	}
 	return c.startedReply(ctx, r, &leanpb.ConvCommand{UniqueId: &unique})
-}
-
-// addUniqueID gives a new conversation the property that identifies its set of members, and returns its value.
-func (c *client) addUniqueID(create *state.CreateConversation) string {
-	unique := leandoc.UniqueID(append(create.Members, c.user))
-	create.Properties = append(create.Properties, state.Property{Name: leandoc.ColumnUniqueID, Value: []byte(`"` + unique + `"`)})
-	return unique
 }

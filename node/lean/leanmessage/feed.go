@@ -246,12 +246,15 @@ func (c *client) Deliver(b *tail.Batch) bool {
 	case b.Behind && b.Ended:
 		c.feed.drop(l) // the missed entries can no longer be read
 		return true
-	case b.Behind, !b.Ended && len(c.unknownServices(l.id, b.Entries...)) > 0: // a lookup must not block the edge
+	case b.Behind:
 		if l.id == "" {
 			c.revalidateLater()
 		}
 		l.upto, l.goal, l.reading = max(l.upto, b.After), b.Upto, true
 		c.run(func(ctx context.Context) { c.readMissed(ctx, l) })
+		return true
+	case !b.Ended && len(c.unknownServices(l.id, b.Entries...)) > 0:
+		c.pushAfterLookupLocked(l, b)
 		return true
 	}
 	var few [16]outgoing

@@ -136,6 +136,25 @@ func (c *client) unknownServices(log wire.ConversationID, entries ...*state.Entr
 	return unknown
 }
 
+// pushAfterLookupLocked pushes a batch of broadcasts once its services are known, because a lookup must not block the
+// edge. The log is read only if the lookup fails, or more batches arrive meanwhile. The caller holds c.feed.pushMu.
+func (c *client) pushAfterLookupLocked(l *followedLog, b *tail.Batch) {
+	own := &tail.Batch{Log: b.Log, After: b.After, Upto: b.Upto, Last: b.Last, Entries: slices.Clone(b.Entries)} // without the edge's caches
+	l.upto, l.goal, l.reading = max(l.upto, b.After), b.Upto, true
+	c.run(func(ctx context.Context) {
+		lookupCtx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
+		err := c.learn(lookupCtx, c.unknownServices(l.id, own.Entries...))
+		cancel()
+		if err == nil && c.socket.awaitSpace() {
+			c.feed.pushMu.Lock()
+			c.send(c.pushesLocked(nil, l, own), true)
+			c.reachedLocked(l, own)
+			c.feed.pushMu.Unlock()
+		}
+		c.readMissed(ctx, l)
+	})
+}
+
 // deliverAfterLookup pushes a transient broadcast once its service is known. The message is lost if the lookup fails.
 func (c *client) deliverAfterLookup(t *tail.Transient, services []wire.ConversationID) {
 	own := &tail.Transient{Log: t.Log, Origin: t.Origin, Message: t.Message} // without the cache that the edge's lock guards

@@ -26,6 +26,7 @@ import (
 type Queries interface {
 	frontend.Log
 	frontend.BanChecker
+	frontend.OriginHost
 	Objects() data.Store
 	Devices(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]presence.Devices, error)
 	Chat(caller protocol.Caller) chat.Client

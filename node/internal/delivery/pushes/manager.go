@@ -151,8 +151,15 @@ func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.Push
 	var placeholders map[string]string
 	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // the setting is empty, or was checked when it was set
 	return app.Outlets(&push.Settings{
-		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, AlwaysNamesSender: auth.IsOn(raw["push.verified_sender"]), Placeholders: placeholders,
+		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, Placeholders: placeholders,
+		AlwaysNamesSender: alwaysNamesSender(raw),
 	})
+}
+
+// alwaysNamesSender reports whether no push needs its conversation's origin for its title. An app that has not come from
+// LeanCloud has no SDK that expects a title of its own.
+func alwaysNamesSender(settings map[string]string) bool {
+	return auth.IsOn(settings["push.verified_sender"]) || !appsettings.Moved(settings) && !appsettings.Outdated(settings)
 }
 
 // Close closes the connections to all push services. It never fails.

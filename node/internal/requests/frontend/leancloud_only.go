@@ -2,10 +2,10 @@ package frontend
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 
-	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -16,38 +16,42 @@ import (
 // from a user who has proven their identity.
 const UnsignedTag = "unsigned:"
 
-const (
-	// maxKnownOrigins bounds the conversations that a [LeanCloudOnly] remembers. Past it, they are looked up again.
-	maxKnownOrigins = 2 * tail.MaxSubscriptions
-	// secondIndex, added to a preset, indexes the unique conversation of members who have a native one too.
-	secondIndex state.Preset = 0x80
-)
+// maxKnownOrigins bounds the conversations that a [LeanCloudOnly] remembers. Past it, they are looked up again.
+const maxKnownOrigins = 2 * tail.MaxSubscriptions
 
 // LeanCloudOnly is the [Log] of a caller who has proven no identity: a LeanMessage session without a login signature,
-// or a request with the public app key. To this caller, a native conversation (see [ask.Kind.Native]) does not exist.
+// or a request with the public app key. To this caller, a native conversation (see [leandoc.IsNative]) does not exist.
 //
 // Every command, query and subscription passes here, so no handler needs a check of its own. A kind of command or query
 // that this type does not know is refused. The check is not in the state machine, because a command cannot carry a new
 // flag until an upgrade is complete.
 //
-// A conversation's origin never changes, so it is looked up once. A failed lookup fails the call.
+// Origins come from the node's [Origins]. The caller keeps its own copy of those that it has learned, so that an eviction
+// cannot hide a conversation between the lookup and its use. A failed lookup fails the call.
 //
 // The broadcast log is shared by all services, and may be followed. Its reader must pass each entry's service to
 // [LeanCloudOnly.Reaches]. The same holds for the entries of the user's own log.
 type LeanCloudOnly struct {
-	log Log
-	app wire.AppID
-	run func(task func(ctx context.Context))
+	log    Log
+	shared *Origins
+	app    wire.AppID
+	run    func(task func(ctx context.Context))
 
 	mu      sync.Mutex
-	native  map[wire.ConversationID]bool          // guarded by mu; only conversations that exist
+	origins map[wire.ConversationID]origin        // guarded by mu; only conversations that exist
 	waiting map[wire.ConversationID][]func(error) // guarded by mu; bounded by the caller's requests in flight
 }
 
 // NewLeanCloudOnly restricts log for one caller. The function run starts a background task. Only Submit and
 // Signal use it.
 func NewLeanCloudOnly(log Log, app wire.AppID, run func(task func(ctx context.Context))) *LeanCloudOnly {
-	return &LeanCloudOnly{log: log, app: app, run: run, native: map[wire.ConversationID]bool{}}
+	l := &LeanCloudOnly{log: log, app: app, run: run, origins: map[wire.ConversationID]origin{}}
+	if host, ok := log.(OriginHost); ok {
+		l.shared = host.Origins()
+	} else {
+		l.shared = NewOrigins(nil)
+	}
+	return l
 }
 
 // originOf returns the conversation that decides about id: the service of a private chat, and otherwise id itself.
@@ -59,12 +63,23 @@ func originOf(id wire.ConversationID) wire.ConversationID {
 }
 
 // Reaches reports whether the caller may reach a conversation, without a query. Both results are false for one that
-// [LeanCloudOnly.Learn] has not found.
+// [LeanCloudOnly.Learn] has not found. An expired answer is still returned, but does not count as known.
 func (l *LeanCloudOnly) Reaches(id wire.ConversationID) (reaches, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	native, known := l.native[originOf(id)]
-	return known && !native, known
+	return l.reachesLocked(originOf(id))
+}
+
+func (l *LeanCloudOnly) reachesLocked(id wire.ConversationID) (reaches, known bool) {
+	one, ok := l.origins[id]
+	if ok && one.fresh() {
+		return !one.native, true
+	}
+	if shared, found := l.shared.cached(originKey{l.app, id}); found {
+		l.origins[id] = shared
+		return !shared.native, true
+	}
+	return ok && !one.native, false
 }
 
 func (l *LeanCloudOnly) hides(id wire.ConversationID) bool {
@@ -76,11 +91,11 @@ func (l *LeanCloudOnly) hides(id wire.ConversationID) bool {
 func (l *LeanCloudOnly) Learn(ctx context.Context, ids ...wire.ConversationID) error {
 	var unknown []string
 	l.mu.Lock()
-	if len(l.native) > maxKnownOrigins {
-		clear(l.native)
+	if len(l.origins) > maxKnownOrigins {
+		clear(l.origins)
 	}
 	for _, id := range ids {
-		if _, known := l.native[originOf(id)]; !known && id != state.BroadcastLog {
+		if _, known := l.reachesLocked(originOf(id)); !known && id != state.BroadcastLog {
 			unknown = append(unknown, string(originOf(id)))
 		}
 	}
@@ -89,24 +104,18 @@ func (l *LeanCloudOnly) Learn(ctx context.Context, ids ...wire.ConversationID) e
 		return nil
 	}
 	slices.Sort(unknown)
-	answers, err := AskEach(ctx, l.log, Caller{App: l.app}, slices.Compact(unknown), func(roots []string) *ask.Request {
-		return &ask.Request{Kinds: &ask.Kinds{Of: ConversationIDs(roots)}}
-	})
+	unknown = slices.Compact(unknown)
+	found, err := l.shared.lookUp(ctx, l.log, l.app, unknown)
 	if err != nil {
 		return err
 	}
-	for _, a := range answers {
-		for _, k := range a.Kinds.Kinds {
-			l.note(k.Conversation, k.Native)
-		}
-	}
-	return nil
-}
-
-func (l *LeanCloudOnly) note(id wire.ConversationID, native bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.native[id] = native
+	for _, id := range ConversationIDs(unknown) {
+		delete(l.origins, id)
+	}
+	maps.Copy(l.origins, found)
+	return nil
 }
 
 // check refuses a conversation that is out of reach as if it did not exist.
@@ -120,9 +129,9 @@ func (l *LeanCloudOnly) check(ctx context.Context, id wire.ConversationID) error
 // checkThen calls next with the result of check, and does not block. Calls for one conversation keep their order.
 func (l *LeanCloudOnly) checkThen(id wire.ConversationID, next func(error)) {
 	l.mu.Lock()
-	native, known := l.native[originOf(id)]
+	reaches, known := l.reachesLocked(originOf(id))
 	queue, busy := l.waiting[id]
-	if known && !native && !busy {
+	if known && reaches && !busy {
 		l.mu.Unlock()
 		next(nil)
 		return

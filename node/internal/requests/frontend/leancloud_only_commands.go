@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -124,15 +125,7 @@ func (l *LeanCloudOnly) checkReplacement(ctx context.Context, user wire.UserID, 
 
 // Unique implements [Log]. If the members' conversation is native, they get a second one.
 func (l *LeanCloudOnly) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
-	r, err := l.log.Unique(ctx, h, create)
-	if err != nil || !r.Existed {
-		return r, err
-	}
-	if err := l.Learn(ctx, r.Conversation); err != nil {
-		return kernel.Result{}, err
-	}
-	if !l.hides(r.Conversation) {
-		return r, nil
-	}
-	return Unique(ctx, l.log, h, create, create.Preset+secondIndex)
+	marked := *create
+	leandoc.MarkOpen(&marked)
+	return newUniqueRequest(ctx, l.log, h, marked).search(ctx, leanIndex, func(k ask.Kind) bool { return !k.Native }, 0, leanIndex)
 }

@@ -100,11 +100,6 @@ func (l *LeanCloudOnly) redact(ctx context.Context, r *ask.Request, a *ask.Answe
 }
 
 func (l *LeanCloudOnly) redactKinds(ctx context.Context, list *ask.KindList) (err error) {
-	for _, k := range list.Kinds {
-		if k.Preset != state.PresetThread {
-			l.note(k.Conversation, k.Native)
-		}
-	}
 	list.Kinds, err = reachable(ctx, l, list.Kinds, func(k ask.Kind) wire.ConversationID { return k.Conversation })
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -23,6 +24,9 @@ func (c *call) runCommand() {
 
 func (c *call) applySettings(command kernel.Command) {
 	shardclient.ApplySettings(c.Table(), c.caller.App, command)
+	if create, ok := command.(*state.CreateConversation); ok {
+		leandoc.MarkNative(create, c.Shards.Millis)
+	}
 }
 
 // encodeCommand converts the request to a command, calls the function adjust to complete the command, and encodes the

@@ -32,9 +32,10 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	if screened.Command == nil {
 		return c.op.ResponseTo(c.Op, c.req, screened.Result(kernel.Result{})), nil
 	}
-	result, err := frontend.FindUnique(resolve,
-		func() (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), resolve) },
-		func(id wire.ConversationID) (kernel.Result, error) {
+	request := frontend.UniqueRequest{
+		Log: c.Shards, App: c.caller.App, Resolve: *resolve,
+		LookUp: func(r *state.ResolveUnique) (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), r) },
+		Create: func(id wire.ConversationID) (kernel.Result, error) {
 			create := proto.CloneOf(requested)
 			create.Id = string(id)
 			// Omit the request number, which serves as the idempotency key. The client took the number from the user's
@@ -49,7 +50,10 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 				return kernel.Result{}, err
 			}
 			return c.Shards.Propose(ctx, c.caller.App, change)
-		})
+		},
+	}
+	app, _ := c.Table().App(c.caller.App)
+	result, err := request.Native(ctx, app.Settings)
 	if err != nil {
 		return nil, err
 	}

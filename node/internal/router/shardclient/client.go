@@ -67,6 +67,7 @@ type Client struct {
 
 	textSearches *admission.Semaphore
 	constraints  data.ConstraintCache
+	origins      *frontend.Origins
 }
 
 var _ frontend.ShardShares = (*Client)(nil)
@@ -78,6 +79,7 @@ func New(opts Options) *Client {
 		opts: opts, pages: make(chan struct{}, budgets.Pages), memory: budget.NewPool(opts.Memory),
 		scans: admission.NewSemaphore(maxScans, maxScansWaiting), searches: admission.NewSemaphore(budgets.Searches, maxSearchesWaiting),
 		textSearches: admission.NewSemaphore(maxTextSearches, maxTextSearchesWaiting),
+		origins:      frontend.NewOrigins(func() frontend.TableVersion { return opts.Table() }),
 	}
 }
 

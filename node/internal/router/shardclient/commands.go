@@ -97,8 +97,12 @@ func (c *Client) encode(h kernel.Header, command kernel.Command) (protocol.Chang
 	return protocol.Encode("", command.Subject().Root, h, command)
 }
 
-// Unique implements [frontend.Log]. It finds or creates the unique conversation for a set of members. That takes two
-// commands, a lookup and a creation. Neither has an idempotency key, because both are harmless to repeat.
+// Unique implements [frontend.Log]. It finds or creates the unique conversation for a set of members. That takes
+// lookups and a creation. None of these has an idempotency key, because all are harmless to repeat.
 func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
-	return frontend.Unique(ctx, c, h, create, create.Preset)
+	app, _ := c.opts.Table().App(h.App)
+	return frontend.Unique(ctx, c, h, *create, app.Settings)
 }
+
+// Origins implements [frontend.OriginHost].
+func (c *Client) Origins() *frontend.Origins { return c.origins }

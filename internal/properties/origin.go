@@ -1,0 +1,5 @@
+package properties
+
+// Origin is the name of a property that a node gives a new conversation whose origin nothing else would show. No client
+// sees, sets or removes it. It is a property because every release stores those, even while an upgrade is on hold.
+const Origin = "_quorate_origin"
