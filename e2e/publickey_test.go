@@ -16,9 +16,6 @@ func TestPublicKeyCommands(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	c := Start(t)
-	if out := c.Run(nil, "doctor"); !strings.Contains(out, "key.public=on") {
-		t.Errorf("doctor does not warn:\n%s", out)
-	}
 	var signing struct{ Key string }
 	if err := json.Unmarshal([]byte(c.Run(nil, "app", "key", "new", "--signing", "--json")), &signing); err != nil {
 		t.Fatal(err)
@@ -28,8 +25,8 @@ func TestPublicKeyCommands(t *testing.T) {
 	c.Restart(0)
 	c.awaitHealth(t)
 	first := []string{c.HTTP(0)}
-	if out := c.Run(first, "doctor"); !strings.Contains(out, "ok       keys") {
-		t.Errorf("doctor still warns:\n%s", out)
+	if out := c.Run(first, "app", "show"); !strings.Contains(out, "public key") {
+		t.Errorf("the key is not shown as public:\n%s", out)
 	}
 	if out := c.Run(first, "app", "key", "list"); !strings.Contains(out, "signing key") || strings.Contains(out, signing.Key) {
 		t.Errorf("the keys are listed as\n%s", out)

@@ -165,7 +165,7 @@ func TestReleasedDataOpens(t *testing.T) {
 			dir := unpack(t, path)
 			pauseRetention(t, dir, want.Made)
 			w := &world{t: t, c: StartIn(t, binary(t), dir), Names: want.Names}
-			got := w.ask()
+			got := w.askOnceKeptForEver()
 			for _, question := range slices.Sorted(maps.Keys(want.Answers)) {
 				// What ends by itself has ended some day.
 				if strings.Contains(question, noon) && time.Since(want.Made) > 29*24*time.Hour {
@@ -181,7 +181,17 @@ func TestReleasedDataOpens(t *testing.T) {
 	}
 }
 
-// pauseRetention keeps messages that are past the default retention of 180 days. A cluster that has been off for
+// askOnceKeptForEver asks when the leaders have replaced the retention of 180 days that releases up to 0.6.0 stored.
+func (w *world) askOnceKeptForEver() map[string]any {
+	for began := time.Now(); ; time.Sleep(time.Second) { // the leaders begin a few seconds after their election
+		answers := w.ask()
+		if !bytes.Contains(must[[]byte](w.t)(json.Marshal(answers)), []byte(":15552000")) || time.Since(began) > time.Minute {
+			return answers
+		}
+	}
+}
+
+// pauseRetention keeps messages that are past the stored retention of 180 days. A cluster that has been off for
 // more than a day deletes nothing by age, but releases before 0.4.0 did not record when they stopped.
 // Younger data stay as the release wrote them.
 func pauseRetention(t *testing.T, dir string, stopped time.Time) {

@@ -68,7 +68,7 @@ type chat struct {
 
 func newChat(storage, edge *container) *chat {
 	c := new(chat)
-	storage.check(json.Unmarshal([]byte(storage.exec("app", "create", "chat", "--json")), c))
+	storage.check(json.Unmarshal([]byte(storage.exec("app", "create", "chat", "--setting=rate.exempt=tom", "--json")), c))
 	c.conversation, _, _ = strings.Cut(c.run(edge, "conversation", "create", "--members", "jerry"), "\n")
 	return c
 }

@@ -54,7 +54,7 @@ func TestPublish(t *testing.T) {
 	}{
 		{`[{"tagName":"v0.0.1","isDraft":false}]`, true, []string{
 			"usr/local/bin/quorate", "doc/quorate/THIRD-PARTY", "cosign sign --yes --recursive registry.test/quorate@sha256:1", "repository: registry.test/quorate",
-			"chart/quorate@sha256:2", "gh release create", "keep working with every later version", "linux_arm64.cdx.json", filepath.Join("files", "quorate-"+version.Version+".tgz"),
+			"chart/quorate@sha256:2", "gh release create", "opens with every later version", "linux_arm64.cdx.json", filepath.Join("files", "quorate-"+version.Version+".tgz"),
 		}, nil},
 		{`[{"tagName":"` + tag + `","isDraft":true}]`, true, []string{"--draft=false"}, []string{"gh release create"}},
 		{`[{"tagName":"` + tag + `","isDraft":false}]`, false, []string{"is never replaced"}, []string{"docker"}},

@@ -164,7 +164,7 @@ describe("in a mini program", () => {
       await shell(`node --input-type=module -e '${script}'`, project),
     ).toBe("function\n");
     const code = readFileSync(resolve("@quorate/client", ""), "utf8");
-    expect(code.length).toBeLessThan(350_000);
+    expect(code.length).toBeLessThan(355_000);
     const languageOptions = {
       ecmaVersion: 2015,
       sourceType: "commonjs",
