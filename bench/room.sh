@@ -20,7 +20,8 @@ others() {
 	"$quorate" bench fanout --transport ws --groups 30 --members 2 --online 1 --rate 50 --duration "$1s"
 }
 
-"$quorate" dev --dir "$dir/cluster" --nodes "${NODES:-3}" --port "${PORT:-29600}" --json >"$dir/dev.log" 2>&1 &
+"$quorate" dev --dir "$dir/cluster" --nodes "${NODES:-3}" --port "${PORT:-29600}" --json \
+	--app-setting=rate.{send,write,read,search,conversations,sign-ins,background}=0 >"$dir/dev.log" 2>&1 &
 await "$dir/dev.log" '^{'
 echo "== Other conversations alone"
 others 5

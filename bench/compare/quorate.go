@@ -76,9 +76,12 @@ func startQuorate(ctx context.Context, s *quorateSystem, dir string) (*runningQu
 func (r *runningQuorate) startDev(ctx context.Context, n int) error {
 	dev, err := prepare(ctx, filepath.Join(r.dir, "dev.log"), r.exe, "dev", "--json", "--nodes", fmt.Sprint(n),
 		"--shards", fmt.Sprint(r.shards), "--port", fmt.Sprint(r.port), "--dir", filepath.Join(r.dir, "cluster"),
-		"--app-setting", "leanmessage.rate.send=0") // the app's rate limit must not cap the measurement
+		"--app-setting", "leanmessage.rate.send=0") // the app's rate limits must not cap the measurement
 	if err != nil {
 		return err
+	}
+	for _, limit := range []string{"send", "write", "read", "search", "conversations", "sign-ins", "background"} {
+		dev.cmd.Args = append(dev.cmd.Args, "--app-setting", "rate."+limit+"=0")
 	}
 	dev.cmd.Env = r.env()
 	out, err := dev.cmd.StdoutPipe()

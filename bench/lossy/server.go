@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -72,6 +73,7 @@ func (h *serverHost) start(ctx context.Context, quorate, dir string) (err error)
 // create runs "quorate dev" to write a cluster's files and create its app, and then stops that process.
 func (h *serverHost) create(ctx context.Context, quorate, dir string) error {
 	dev := command(ctx, quorate, "dev", "--json", "--dir", dir)
+	dev.Args = append(dev.Args, settingstest.Flags(settingstest.Unlimited())...)
 	dev.Env, dev.Stderr = append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(dir, "own-profile.json")), os.Stderr
 	out, err := dev.StdoutPipe()
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/e2e/sim/load"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/wire"
@@ -28,7 +29,11 @@ type world struct {
 
 // newWorld creates an app, and waits until every public node accepts sign-ins for it.
 func newWorld(ctx context.Context, c *cluster) (*world, error) {
-	out, err := c.admin(ctx, "app", "create", "--json")
+	create := []string{"app", "create", "--json"}
+	for name, value := range settingstest.Unlimited() {
+		create = append(create, "--setting="+name+"="+value)
+	}
+	out, err := c.admin(ctx, create...)
 	if err != nil {
 		return nil, err
 	}

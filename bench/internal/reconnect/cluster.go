@@ -18,6 +18,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings/settingstest"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -104,6 +105,7 @@ func startCluster(ctx context.Context, binary string, shards int) (_ *cluster, e
 func (c *cluster) create(ctx context.Context, shards int) error {
 	dev := exec.CommandContext(ctx, c.binary, "dev", "--json", "--dir", c.dir, "--port", firstPort,
 		"--nodes", strconv.Itoa(storageNodes), "--edges", strconv.Itoa(edgeNodes), "--shards", strconv.Itoa(shards))
+	dev.Args = append(dev.Args, settingstest.Flags(settingstest.Unlimited())...)
 	dev.Env, dev.Stderr = append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(c.dir, "profile.json")), os.Stderr
 	out, err := dev.StdoutPipe()
 	if err == nil {
