@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/leanpb"
 )
 
 // plainApp is an app that was created without any setting.
@@ -135,5 +136,23 @@ func TestRateLimitsApplyWithoutASetting(t *testing.T) {
 			}
 		}
 		s.says("30", sent)
+	})
+}
+
+func TestLeanCloudsSDKsKeepTheirOwnRateLimits(t *testing.T) {
+	play(t, func(s *stage) {
+		s.settings(`{"rate.conversations":"","leanmessage.rate.other":"0"}`)
+		ann := s.session("ann", s.nodes[0])
+		starts := func(n int) (started int) {
+			for range n {
+				if ann.conv(leanpb.OpType_start, &leanpb.ConvCommand{}).GetOp() == leanpb.OpType_started {
+					started++
+				}
+			}
+			return started
+		}
+		s.says("70", starts(70))
+		s.settings(`{"rate.conversations":"2"}`)
+		s.says("2", starts(5))
 	})
 }

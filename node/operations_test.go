@@ -18,7 +18,7 @@ import (
 // the user ann, M a message of cal's in it, F an upload of cal's, and T cal's access token.
 // TestRules checks the operation's row with it.
 var sampleRequests = map[string]string{
-	"create_conversation":  `{"id":"C-new","members":["ann"]}`,
+	"create_conversation":  `{"id":"C-new","members":["joe"]}`,
 	"open_pair":            `{"user":"ann"}`,
 	"get_conversation":     `{"conversation":"C"}`,
 	"get_conversations":    `{"conversations":["C"]}`,

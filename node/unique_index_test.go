@@ -30,6 +30,8 @@ type indexScene struct {
 const (
 	wantSaved     = `"objectId"`
 	wantDuplicate = `"code":137`
+
+	openToSave = `{"create":{"*":true},"update":{"*":true},"get":{"*":true}}`
 )
 
 func (s *indexScene) nextNode() *testNode {
@@ -101,6 +103,7 @@ func TestUniqueIndexRules(t *testing.T) {
 			s.master(rules, bad, "nothing was changed")
 		}
 		s.master(rules, declare, wantSaved)
+		s.master(rules, openToSave, wantSaved)
 		s.expect(testKey, "POST classes/Seat", `{"at":{"row":"a"},"n":1.0}`, wantDuplicate)
 		s.master("PUT "+first, `{"n":{"__op":"Increment","amount":1}}`, wantDuplicate)
 		s.master("PUT "+first+"?where="+url.QueryEscape(`{"n":7}`), `{"n":2}`, `"code":305`)
@@ -202,6 +205,7 @@ func TestUniqueIndexImport(t *testing.T) {
 		s.importOrder(1, "c", `"pay":2`)
 		s.batch(schema)
 		s.batch(&loader.Batch{Part: loader.Indexes})
+		s.master("PUT classes/_Permission/Order", openToSave, wantSaved)
 		local := s.expect(testKey, create, `{}`, `"n":42`) // before the backfill
 		s.wantDuplicates("[pay] [2] [b c]")
 		s.master("GET classes/Order/a", "", `"updatedAt":"1999-01-01`)

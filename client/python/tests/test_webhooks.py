@@ -95,9 +95,9 @@ def test_the_guides_hook_refuses_links(app: App) -> None:
         serving(lambda request: httpx.Response(200, json=on_hook(request.body, request.headers, SECRET))) as url,
         Quorate(app.servers, app.id, app.master_key) as chat,
     ):
-        chat.update_app(settings={"events.before": url, "events.before.down": "refuse", "events.secret": SECRET})
+        chat.update_app(settings={"events.before": url, "events.secret": SECRET})
         ann = chat.as_user("ann")
-        ann.create_conversation(id="tea", members=["bob"])
+        chat.create_conversation(id="tea", owner="ann", members=["bob"])
         assert ann.send_message(conversation="tea", text="Hello")["seq"] == 1
         with pytest.raises(QuorateError, match=r"refused: .*no links") as raised:
             ann.send_message(conversation="tea", text="See https://example.com")

@@ -17,7 +17,7 @@ const codeAppQuota = 140
 // checkLimits charges the request to its user's rate limits, which all protocols share, and checks the app's storage
 // quota. It records the charged user in q.limitedUser.
 func (q *request) checkLimits() (err error) {
-	limits := frontend.LimitsOf(q.host, q.app.ID)
+	limits := frontend.LeanCloudLimitsOf(q.host, q.app.ID)
 	if limits == nil {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (q *request) checkLimits() (err error) {
 
 // refundConversation refunds the charge for creating a conversation that turned out to exist already.
 func (q *request) refundConversation() {
-	if limits := frontend.LimitsOf(q.host, q.app.ID); limits != nil && q.limitedUser != unknownClient {
+	if limits := frontend.LeanCloudLimitsOf(q.host, q.app.ID); limits != nil && q.limitedUser != unknownClient {
 		limits.Refund(frontend.Use{User: q.limitedUser, Class: ratelimit.Conversations, Amount: 1})
 	}
 }

@@ -44,7 +44,7 @@ func (c *contentServer) upload(r *http.Request, app wire.AppID, settings appsett
 	if exempt {
 		settings.Uploads, settings.Bytes = appsettings.RateLimit{}, appsettings.RateLimit{}
 	}
-	return &upload{contents: c, app: app, address: clientAddress(r), settings: settings, ctx: r.Context(), limits: frontend.LimitsOf(c.host, app)}
+	return &upload{contents: c, app: app, address: clientAddress(r), settings: settings, ctx: r.Context(), limits: frontend.LeanCloudLimitsOf(c.host, app)}
 }
 
 func (q *request) newUpload() *upload {

@@ -172,7 +172,8 @@ area('outages', () => {
         made.set('name', 'renamed');
         return made.save().then(() => true, () => false);
       }, soon);
+      // Before the restart: the SDK does not retry its request for missed events if a starting node refuses it.
+      await jerry.next(Event.CONVERSATION_INFO_UPDATED, of(made, { updatedBy: tom.id }), soon);
     });
-    await jerry.next(Event.CONVERSATION_INFO_UPDATED, of(made, { updatedBy: tom.id }), soon);
   }, { timeout: 120_000 });
 }, { together: 1 });

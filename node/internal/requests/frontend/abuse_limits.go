@@ -43,6 +43,8 @@ type AppLimits interface {
 	Throttle(ctx context.Context, user wire.UserID) time.Duration
 	// OpenSession returns an error if one more session would exceed the app's quota of sessions.
 	OpenSession() error
+	// ForLeanCloud returns the same limits without the rates that the app has not set itself.
+	ForLeanCloud() AppLimits
 }
 
 // LimitHost is implemented by a [Host] that enforces limits against abuse.
@@ -57,6 +59,15 @@ type LimitHost interface {
 func LimitsOf(host any, app wire.AppID) AppLimits {
 	if h, ok := host.(LimitHost); ok {
 		return h.Limits(app)
+	}
+	return nil
+}
+
+// LeanCloudLimitsOf is [LimitsOf] for LeanCloud's protocols. They have LeanCloud's own rate limits, for which their apps
+// were written, so the default rates do not apply on top.
+func LeanCloudLimitsOf(host any, app wire.AppID) AppLimits {
+	if limits := LimitsOf(host, app); limits != nil {
+		return limits.ForLeanCloud()
 	}
 	return nil
 }

@@ -117,7 +117,8 @@ func (l *Limiter) current() *config {
 	for _, app := range table.Apps() {
 		s := appsettings.ParseAbuseSettings(app.Settings)
 		if s != (appsettings.AbuseSettings{}) {
-			c.apps[app.ID] = &appLimits{limiter: l, id: app.ID, settings: s, exempt: exemptUsers(&s), nodes: len(c.others) + 1}
+			limits := &appLimits{limiter: l, id: app.ID, settings: s, exempt: exemptUsers(&s), nodes: len(c.others) + 1}
+			c.apps[app.ID] = limits.withLeanCloud(app.Settings)
 		}
 		if s.Storage > 0 {
 			c.storageQuotas[app.ID] = true

@@ -35,7 +35,24 @@ type appLimits struct {
 	settings appsettings.AbuseSettings
 	exempt   map[wire.UserID]bool
 	nodes    int // the number of nodes that run sessions
+
+	leanCloud *appLimits // see [appLimits.ForLeanCloud]
 }
+
+// withLeanCloud adds the limits of LeanCloud's protocols, given the app's stored settings.
+func (a *appLimits) withLeanCloud(texts map[string]string) *appLimits {
+	chosen := *a
+	for class := range ratelimit.Classes {
+		if texts[class.Setting()] == "" {
+			chosen.settings.PerUser[class] = 0
+		}
+	}
+	a.leanCloud, chosen.leanCloud = &chosen, &chosen
+	return a
+}
+
+// ForLeanCloud implements [frontend.AppLimits].
+func (a *appLimits) ForLeanCloud() frontend.AppLimits { return a.leanCloud }
 
 func exemptUsers(s *appsettings.AbuseSettings) map[wire.UserID]bool {
 	users := map[wire.UserID]bool{}
