@@ -41,7 +41,7 @@ func (r *fanoutRun) followLight(ctx context.Context, i int, user wire.UserID, gr
 }
 
 func (t Target) subscribeLight(conn transport.Conn, user wire.UserID, group wire.ConversationID) error {
-	token, err := client.SignToken(t.App, user, t.Key, time.Now(), time.Hour)
+	token, err := client.SignToken(t.App, user, t.Key, time.Now(), 24*time.Hour)
 	if err := errors.Join(err, conn.SetReadDeadline(time.Now().Add(drainTimeout))); err != nil {
 		return err
 	}
