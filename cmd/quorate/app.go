@@ -35,7 +35,7 @@ type appCmd struct {
 	Undo     appUndoCmd     `cmd:"" name:"import-undo" help:"Restore what imports deleted or overwrote."`
 	Index    appIndexCmd    `cmd:"" help:"Apply unique indexes to existing objects, and list duplicates."`
 
-	OpenGroups appOpenGroupsCmd `cmd:"" help:"List the groups that anyone can join, and those that have been closed without a policy."`
+	OpenGroups appOpenGroupsCmd `cmd:"" help:"List the groups that their policy opens, and those that have no join rule."`
 	ClaimFiles appClaimFilesCmd `cmd:"" help:"Confirm a restored app as the successor of its original: unmute it, and take over its files in a bucket."`
 }
 

@@ -17,7 +17,7 @@ type appOpenGroupsCmd struct {
 
 // Help returns the extended text for --help.
 func (appOpenGroupsCmd) Help() string {
-	return `Lists the groups whose own policy lets anyone join, and the native groups that have no join rule and are therefore by invitation. The request set_policy closes or opens one. The command changes nothing.`
+	return `Lists the groups whose own policy lets anyone join, and the native groups that have no join rule and are therefore by invitation. The request set_policy closes or opens one. LeanCloud's conversations are open unless the app has conversation.join=invited, and are not listed. The command changes nothing.`
 }
 
 // groupsPage is the response of GET /v1/app/imported. It describes one page of the app's groups.
@@ -41,7 +41,7 @@ func (l groupLine) describe() string {
 	case l.Open:
 		return "its own policy lets anyone join"
 	case l.User == "":
-		return "it has no join rule, and follows conversation.join"
+		return "it has no join rule, so it is by invitation unless conversation.join is anyone"
 	case l.By == l.User:
 		return l.User + " joined"
 	case l.By == "":

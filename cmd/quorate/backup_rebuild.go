@@ -127,7 +127,8 @@ func (c *backupRestoreCmd) restoreSchedule(ctx context.Context, e *env, p profil
 		return nil
 	}
 	s := &node.NewBackupSchedule{BackupSchedule: *adaptSchedule(e, restored, c.ScheduleTo, c.PassphraseFile)}
-	if err := putRestoredSchedule(ctx, e, p, s, c.PassphraseFile, &now); err != nil {
+	now, err := putRestoredSchedule(ctx, e, p, s, c.PassphraseFile)
+	if err != nil {
 		command := fmt.Sprintf("quorate backup schedule %s --every %s --keep %d", quoted(s.To), s.Every, s.Keep)
 		if s.PassphraseFile != "" {
 			command += " --passphrase-file " + quoted(s.PassphraseFile)

@@ -83,17 +83,18 @@ once they are lost, nothing can be restored without your copy. To restore, put i
 }
 
 // putRestoredSchedule is [putSchedule] for a schedule that may come from a backup, whose passphrase is in file.
-func putRestoredSchedule(ctx context.Context, e *env, p profile, s *node.NewBackupSchedule, file string, into *node.Backups) (err error) {
+func putRestoredSchedule(ctx context.Context, e *env, p profile, s *node.NewBackupSchedule, file string) (now node.Backups, err error) {
 	if s.KeptPassphrase && !s.Unencrypted && file != "" {
 		if s.Passphrase, err = passphrase.Read(file); err != nil {
-			return err
+			return now, err
 		}
 	}
 	remote, err := p.remote(e, time.Minute)
 	if err != nil {
-		return err
+		return now, err
 	}
-	return putSchedule(e, s, file, func() (string, error) { return remote.Passphrase(ctx) }, func(q nodeRequest) error { return p.requestWithRetry(ctx, q, into) })
+	err = putSchedule(e, s, file, func() (string, error) { return remote.Passphrase(ctx) }, func(q nodeRequest) error { return p.requestWithRetry(ctx, q, &now) })
+	return now, err
 }
 
 func (c *backupScheduleCmd) request() (nodeRequest, error) {

@@ -39,10 +39,11 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 		if c.Unencrypted {
 			request.PassphraseFile = ""
 		}
-		if err := putRestoredSchedule(ctx, e, p, request, c.schedulePassphraseFile(), &now); err != nil {
+		stored, err := putRestoredSchedule(ctx, e, p, request, c.schedulePassphraseFile())
+		if err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
-		s = cmp.Or(now.Schedule, s) // the cluster has chosen its encryption
+		s = cmp.Or(stored.Schedule, s) // the cluster has chosen its encryption
 	} else if c.PassphraseFile != "" && !s.Encrypted() {
 		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
 	}

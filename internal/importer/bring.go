@@ -226,18 +226,26 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if r.report.Unique, err = BuildIndexes(ctx, o); err != nil {
 		return r.report, err
 	}
-	for _, s := range r.sources {
-		if o.Upload == nil {
-			break
-		}
-		if err := r.files(ctx, s); err != nil {
-			return r.report, err
-		}
+	if err := r.allFiles(ctx); err != nil {
+		return r.report, err
 	}
 	if o.Mode == Verify && !r.report.partsComplete() && !r.awaitsRepair() {
 		return r.report, r.memory.forget()
 	}
 	return r.report, r.recheckFileURLs(ctx)
+}
+
+// allFiles uploads the contents of every source's files, if the import uploads any.
+func (r *run) allFiles(ctx context.Context) error {
+	if r.Upload == nil {
+		return nil
+	}
+	for _, s := range r.sources {
+		if err := r.files(ctx, s); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // rows sends the lines of all sources, stage by stage.

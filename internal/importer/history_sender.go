@@ -120,13 +120,7 @@ func (s *recordSender) count(b *batch, a *loader.Answer) {
 			if s.Mode != Take && strings.HasPrefix(r.Text, loader.NoContent) && hasAllContents(i) { // they would have been sent
 				continue
 			}
-			if outcome == loader.OutcomeErased && r.Text == loader.DeletedHere {
-				r.Text = "it is left out, because its user was erased in this cluster"
-			}
-			if s.tally.report.From != nativeFormat && strings.HasSuffix(r.Text, keptInUse) {
-				outcome, r.Taken = loader.OutcomeRefused, false
-				r.Text += ": destroy it here, or remove it from the files"
-			}
+			outcome = s.explainRemark(&r, outcome)
 			i.of.remark.Store(true)
 			remark := Remark{File: i.file, Line: i.number, Text: r.Text, Taken: r.Taken, Gone: outcome == loader.OutcomeErased}
 			i.part.explain(remark)
@@ -167,4 +161,16 @@ func (r *historyRun) lookUp(ctx context.Context, all []plan.Reference) (missing 
 		}
 	})
 	return missing, err
+}
+
+// explainRemark rewords a node's remark for the report, and returns the record's outcome.
+func (s *recordSender) explainRemark(r *loader.Remark, outcome byte) byte {
+	if outcome == loader.OutcomeErased && r.Text == loader.DeletedHere {
+		r.Text = "it is left out, because its user was erased in this cluster"
+	}
+	if s.tally.report.From != nativeFormat && strings.HasSuffix(r.Text, keptInUse) {
+		r.Taken, r.Text = false, r.Text+": destroy it here, or remove it from the files"
+		return loader.OutcomeRefused
+	}
+	return outcome
 }

@@ -21,19 +21,8 @@ func (r *run) list(from *source.Source) error {
 	if info, err := os.Stat(s.Path); err != nil || !info.IsDir() || len(r.Paths) > 1 {
 		s.prefix = filepath.ToSlash(s.Path)
 	}
-	if dir, m := s.UnreadHistory(); m != nil && m.Loss != nil {
-		return fmt.Errorf("the source has lost rows that only the history of %s has: name that directory itself, unpacked if it is in an archive", dir)
-	} else if m != nil {
-		r.Say("WARNING: conversations that LeanCloud has expired are left out: name the directory %s itself, unpacked if it is in an archive.", dir)
-	}
-	hasData := func(e *source.Entry) bool { return e.Skipped == "" || e.Data }
-	if s.Uploads == 0 && s.Torn == nil && !slices.ContainsFunc(s.Entries, hasData) {
-		return nothingIn(from)
-	}
-	if s.Manifest != nil && s.Manifest.App != "" && r.CheckApp != nil {
-		if err := r.CheckApp(s.Path, s.Manifest.App); err != nil {
-			return Final(err)
-		}
+	if err := r.checkSource(from); err != nil {
+		return err
 	}
 	for _, e := range s.Entries {
 		r.listEntry(s, e)
@@ -51,6 +40,25 @@ func (r *run) list(from *source.Source) error {
 	}
 	r.sources = append(r.sources, s)
 	r.fetched(s)
+	return nil
+}
+
+// checkSource refuses a source that has no data, lacks rows that only its history has, or is another app's.
+func (r *run) checkSource(s *source.Source) error {
+	if dir, m := s.UnreadHistory(); m != nil && m.Loss != nil {
+		return fmt.Errorf("the source has lost rows that only the history of %s has: name that directory itself, unpacked if it is in an archive", dir)
+	} else if m != nil {
+		r.Say("WARNING: conversations that LeanCloud has expired are left out: name the directory %s itself, unpacked if it is in an archive.", dir)
+	}
+	hasData := func(e *source.Entry) bool { return e.Skipped == "" || e.Data }
+	if s.Uploads == 0 && s.Torn == nil && !slices.ContainsFunc(s.Entries, hasData) {
+		return nothingIn(s)
+	}
+	if s.Manifest != nil && s.Manifest.App != "" && r.CheckApp != nil {
+		if err := r.CheckApp(s.Path, s.Manifest.App); err != nil {
+			return Final(err)
+		}
+	}
 	return nil
 }
 

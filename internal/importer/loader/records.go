@@ -53,7 +53,7 @@ func fail(err error, lines ...*recordLine) {
 
 // takeRecords handles any batch of [Records].
 func (t *taking) takeRecords(ctx context.Context, b *Batch) error {
-	switch b.Op { //nolint:exhaustive // the others are for LeanCloud's parts
+	switch b.Op {
 	case "":
 		t.records(ctx, b)
 		return nil

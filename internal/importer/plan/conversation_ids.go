@@ -76,17 +76,7 @@ func (m *IDMap) checkDeletion(id wire.ConversationID) error {
 // only if that chat exists. A service's export also has deleted chats that were never imported, and may not name their
 // users. Such a chat is not checked until the app has counted a mapping.
 func (m *IDMap) unmappedDeletion(record format.Record, ofService bool) wire.ConversationID {
-	var id wire.ConversationID
-	switch r := record.(type) {
-	case *format.Conversation:
-		if slices.Contains([]string{"", format.KindDirect, format.KindTopic, format.KindPrivateChat}, r.Kind) {
-			id = r.ID
-		}
-	case *format.ChatEntry:
-		id = r.Conversation
-	case *format.ConversationBlock:
-		id = r.Conversation
-	}
+	id := mappableID(record)
 	if id == "" || !record.IsDeleted() || m.complete || state.IsPair(id) {
 		return ""
 	}
@@ -192,4 +182,19 @@ func (m *IDMap) conversation(id wire.ConversationID) wire.ConversationID {
 		m.set(id, hashedConversation(id))
 	}
 	return m.declared[id]
+}
+
+// mappableID returns the conversation that a record may name by an id which an import has mapped, or "".
+func mappableID(record format.Record) wire.ConversationID {
+	switch r := record.(type) {
+	case *format.Conversation:
+		if slices.Contains([]string{"", format.KindDirect, format.KindTopic, format.KindPrivateChat}, r.Kind) {
+			return r.ID
+		}
+	case *format.ChatEntry:
+		return r.Conversation
+	case *format.ConversationBlock:
+		return r.Conversation
+	}
+	return ""
 }

@@ -61,15 +61,8 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), importTimeout)
 	defer cancel()
-	if batch.UsesSettings() || batch.Part == loader.Conversations && batch.Compare { // another node may have just changed the app's settings
-		if err := h.meta.Refresh(ctx); err != nil {
-			rw.Header().Set(adminapi.HeaderDone, "no")
-			httpjson.Error(rw, http.StatusServiceUnavailable, fmt.Errorf("read the app's current settings: %w", err))
-			return
-		}
-	}
-	app := callerApp(h.meta.Table(), r)
-	if err := h.markMoved(ctx, &app, &batch); err != nil {
+	app, err := h.targetOf(ctx, r, &batch)
+	if err != nil {
 		rw.Header().Set(adminapi.HeaderDone, "no")
 		httpjson.Error(rw, http.StatusServiceUnavailable, err)
 		return
@@ -97,6 +90,18 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
+}
+
+// targetOf returns the app that gets a batch, with the settings that the batch needs.
+func (h *Import) targetOf(ctx context.Context, r *http.Request, batch *loader.Batch) (cluster.App, error) {
+	if batch.UsesSettings() || batch.Part == loader.Conversations && batch.Compare { // another node may have just changed the app's settings
+		if err := h.meta.Refresh(ctx); err != nil {
+			return cluster.App{}, fmt.Errorf("read the app's current settings: %w", err)
+		}
+	}
+	app := callerApp(h.meta.Table(), r)
+	err := h.markMoved(ctx, &app, batch)
+	return app, err
 }
 
 // markMoved marks an app as moved before it gets its first data from LeanCloud.

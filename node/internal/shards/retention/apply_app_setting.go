@@ -132,10 +132,8 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 		lengthens := current != 0 && (millis == 0 || current < millis)
 		switch {
 		case j.followsAccount(id):
-		case lengthens && current == presetRetention.Milliseconds():
-			ids = append(ids, id)
 		case lengthens:
-			ids, shorter = append(ids, id), shorter+1
+			ids, shorter = append(ids, id), shorter+urgency(current)
 		case current != millis && !key.onlyLengthen:
 			ids = append(ids, id)
 		}
@@ -164,4 +162,12 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 	}
 	s.after = last
 	return nil
+}
+
+// urgency returns how much a conversation whose retention is too short counts towards an unpaced scan.
+func urgency(currentMillis int64) int {
+	if currentMillis == presetRetention.Milliseconds() {
+		return 0
+	}
+	return 1
 }
