@@ -132,6 +132,9 @@ func TestUndoRestoresObjects(t *testing.T) {
 		if status := c.rest(a.n, "GET "+a.fileURL, "", nil); status != http.StatusNotFound {
 			t.Errorf("the deleted file has status %d", status)
 		}
+		if status := c.rest(a.n, "PUT /1.1/classes/_Permission/Diary", `{"find":{"*":true}}`, nil); status >= http.StatusMultipleChoices {
+			t.Fatalf("the grant has status %d", status)
+		}
 		for _, class := range undo.Classes() {
 			a.wantReadable(class, false)
 		}

@@ -56,6 +56,7 @@ func Never() []string {
 		"attachments of the native protocol, merged messages, scheduled messages, calls and the log of events",
 		"invite links, invitations, join requests, the directory, named roles, nicknames and properties of members, room attributes and counters",
 		"private properties of conversations and users",
+		"which conversations are native: all that are exported count as LeanCloud's, so unsigned logins reach them if the app accepts those",
 		"retention periods, message timers, slow mode, recall windows, switched-off features and room settings",
 		"temporary conversations, temporary mutes, mutes of former members, and the ends and reasons of conversations' bans, which become permanent",
 		"private chats of official accounts with users who do not subscribe",

@@ -33,7 +33,7 @@ func TestScreenKnows(t *testing.T) {
 }
 
 const screenReviewed = `
-Conversation: ID Info Muted MemberCount LastSeq LastOffset LastMessage FloorOffset FloorSeq
+Conversation: ID Info Muted MemberCount LastSeq LastOffset LastMessage FloorOffset FloorSeq FromRecords
 Info: Policy Name Creator Created Updated Patched Expires Unique Properties Brought Heard Grace
 Policy: Preset Members Store Past Unread Lowered Notices Join Invite Remove Speak Change Manage Block Recall Ranked OwnerStays Limits
   Charter

@@ -74,7 +74,7 @@ func newWorld(t *testing.T, settings ...string) *world {
 func newHost(t *testing.T, settings ...string) *world {
 	t.Helper()
 	w := &world{
-		t: t, st: statetest.Open(t, state.Options{}), now: began, app: cluster.App{ID: testApp, Key: testKey, MasterKey: testMaster, Settings: map[string]string{}},
+		t: t, st: statetest.Open(t, state.Options{}), now: began, app: cluster.App{ID: testApp, Key: testKey, MasterKey: testMaster, Settings: map[string]string{"leanmessage.sign.login": "off"}},
 		present: map[wire.ConversationID][]wire.UserID{},
 	}
 	for _, s := range settings {

@@ -125,7 +125,7 @@ func TestLM027_Notifications(t *testing.T) {
 	w.do("Ann", &state.RemoveMembers{Conversation: wire.ConversationID(old), Users: []wire.UserID{"Jerry"}})
 	w.do("Ann", &state.AddMembers{Conversation: wire.ConversationID(old), Users: []wire.UserID{"Zoe"}})
 	w.do("Ann", &state.CreateConversation{
-		ID: "5a0000000000000000000002", Preset: state.PresetTemporary, Members: []wire.UserID{"Jerry"}, Properties: []state.Property{{Name: "uniqueId", Value: []byte(`"1"`)}},
+		ID: "5a0000000000000000000002", Preset: state.PresetTemporary, Members: []wire.UserID{"Jerry"}, Unique: true,
 	})
 	w.do("Ann", &state.CreateConversation{ID: "native", Preset: state.PresetBasic, Members: []wire.UserID{"Jerry"}}) // hidden from an unsigned login
 
