@@ -20,7 +20,7 @@ func importUndo(s *stage) {
 	for _, id := range ids {
 		s.importVersion(0, id, 1)
 	}
-	ann, damage := s.client(s.edges[0], "ann"), time.Now().UnixMilli()
+	ann, damage := s.client(s.edges[0], "ann", func(o *client.Options) { o.Key = theMaster }), time.Now().UnixMilli() // an import makes the app key public
 	s.expectImported(ann, ids, true)
 	s.duringTrouble(func() {
 		for _, id := range ids {
