@@ -211,6 +211,8 @@ test("the document describes each event, hook and push as it is delivered", asyn
   });
   await inTea("bob", "vote", { id, options: [1] });
   await inTea("tom", "close_poll", { id });
+  // The recall withholds those of the poll's events that have not been delivered.
+  await expect.poll(() => missing("poll.voted", "poll.closed")).toEqual([]);
   await inTea("tom", "recall_message", { id });
 
   id = await inTea("tom", "start_call", { users: ["ann", "bob", "cal"] });
