@@ -82,24 +82,37 @@ func (s *Source) Catalog() backup.Catalog { return backup.CatalogOf(s.Meta.Table
 
 // Copy implements [backup.Source].
 func (s *Source) Copy(ctx context.Context, previous []backup.Shard) (io.ReadCloser, error) {
-	snap := &snapshot{}
-	if err := s.open(ctx, snap, previous); err != nil {
-		return nil, errors.Join(err, snap.Close())
+	if err := s.refresh(ctx); err != nil {
+		return nil, err
+	}
+	var snap *snapshot
+	err := peer.WithLeaders(ctx, s.Nodes.World, func(world cluster.World) error {
+		snap = &snapshot{}
+		if err := s.open(ctx, world, snap, previous); err != nil {
+			return errors.Join(err, snap.Close())
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	snap.stop = context.AfterFunc(ctx, snap.closeStreams)
 	return snap, nil
 }
 
+// refresh brings this node's copy of the cluster's metadata up to date.
+func (s *Source) refresh(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
+	defer cancel()
+	return s.Meta.Refresh(ctx)
+}
+
 // open makes the leaders of all shards open views that are consistent with each other. It then queues the catalog,
 // which describes the backup, as the first frame of snap. The parameter `previous` holds the Raft log positions of the
 // previous backup.
-func (s *Source) open(ctx context.Context, snap *snapshot, previous []backup.Shard) error {
+func (s *Source) open(ctx context.Context, world cluster.World, snap *snapshot, previous []backup.Shard) error {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
 	defer cancel()
-	if err := s.Meta.Refresh(ctx); err != nil {
-		return err
-	}
-	world := s.Nodes.World(ctx)
 	catalog := backup.CatalogOf(world.Table)
 	for _, sh := range world.Table.Shards() {
 		request := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}

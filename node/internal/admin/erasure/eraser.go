@@ -193,9 +193,25 @@ func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof
 	return more, deleteTombstones(ctx, e.objects, request.App, request.Files)
 }
 
-// sweepAll sweeps all shards concurrently.
-func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
-	world := e.world(ctx)
+// sweepAll sweeps all shards, and starts again if a leader changes.
+func (e *Eraser) sweepAll(ctx context.Context, request Sweep) (sweeps []Sweep, err error) {
+	found := 0 // by attempts that failed
+	err = peer.WithLeaders(ctx, e.world, func(world cluster.World) (err error) {
+		for _, s := range sweeps {
+			found += s.Found
+		}
+		sweeps, err = e.sweepLeaders(ctx, world, request)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	sweeps[0].Found += found
+	return sweeps, nil
+}
+
+// sweepLeaders makes the leaders of all shards sweep concurrently.
+func (e *Eraser) sweepLeaders(ctx context.Context, world cluster.World, request Sweep) ([]Sweep, error) {
 	sweeps := make([]Sweep, len(world.Table.Shards()))
 	return sweeps, tasks.All(world.Table.Shards(), func(i int, sh cluster.Shard) (err error) {
 		shardRequest := request
