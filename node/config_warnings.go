@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/internal/admin/doctor"
 )
 
@@ -111,10 +112,11 @@ func (c Config) warnShardCount(actual int, logger *slog.Logger) {
 // Shorter keys work here, but some libraries refuse to sign with them.
 const minKeyLength = 32
 
-// warnShortKeys logs the apps whose keys are too short.
+// warnShortKeys logs the apps whose keys are too short to sign tokens. A public app key signs none.
 func warnShortKeys(apps []cluster.App, logger *slog.Logger) {
 	for i := range apps {
-		if len(apps[i].Key) < minKeyLength || len(apps[i].MasterKey) < minKeyLength {
+		keySigns := !auth.KeyIsPublic(apps[i].Settings)
+		if keySigns && len(apps[i].Key) < minKeyLength || len(apps[i].MasterKey) < minKeyLength {
 			logger.Warn("a key of an app has fewer than 32 characters, and strict libraries sign no tokens with it: renew it", "app", string(apps[i].ID))
 		}
 	}

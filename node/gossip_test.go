@@ -89,7 +89,11 @@ func TestUnheardNode(t *testing.T) {
 func TestShortKeys(t *testing.T) {
 	log := &diary{}
 	long := cluster.Secret(strings.Repeat("k", 32))
-	warnShortKeys([]cluster.App{{ID: "good", Key: long, MasterKey: long}, {ID: "short", Key: "sixteen-letters!", MasterKey: long}}, log.logger())
+	warnShortKeys([]cluster.App{
+		{ID: "good", Key: long, MasterKey: long},
+		{ID: "good-moved", Key: "sixteen-letters!", MasterKey: long, Settings: map[string]string{"key.public": "on"}},
+		{ID: "short", Key: "sixteen-letters!", MasterKey: long},
+	}, log.logger())
 	if said := log.take(); !strings.Contains(said, "app=short") || strings.Contains(said, "good") || strings.Contains(said, "sixteen") {
 		t.Errorf("it says %s", said)
 	}
