@@ -132,6 +132,7 @@ func TestCWindows(t *testing.T) {
 		t.Skip(`"make c-windows" runs it`)
 	}
 	cluster, token := startClusterForC(t)
+	cluster.Run(nil, "app", "set", "conversation.ids=anyone") // the program names its conversation
 	cluster.UseTLS()
 	text, err := os.ReadFile(cluster.CA())
 	must(t, err)
