@@ -245,7 +245,7 @@ func (in *includer) read(ctx context.Context) error {
 		if err := in.budget.Check(); err != nil {
 			return err
 		}
-		if err := in.classes.may(ctx, in.v, class, OpGet); errors.Is(err, data.ErrForbidden) || errors.Is(err, ErrClass) || errors.Is(err, errNoClass) {
+		if err := in.classes.mayInclude(ctx, in.v, class); errors.Is(err, data.ErrForbidden) || errors.Is(err, ErrClass) {
 			continue // the caller gets only the pointer
 		} else if err != nil {
 			return err

@@ -97,6 +97,23 @@ func (c *Classes) rulesOf(ctx context.Context, v *Visit, class string) (*rules, 
 
 // may returns an error if the caller may not perform an operation in a class.
 func (c *Classes) may(ctx context.Context, v *Visit, class, op string) error {
+	if err := checkAccessible(v, class, op); err != nil {
+		return err
+	}
+	return c.Permit(ctx, v, class, op)
+}
+
+// mayInclude is may for the target of a pointer. It does not tell a missing class from a closed one, because that takes
+// a search of all shards, and one response can point to thousands of classes.
+func (c *Classes) mayInclude(ctx context.Context, v *Visit, class string) error {
+	if err := checkAccessible(v, class, OpGet); err != nil {
+		return err
+	}
+	return c.permit(ctx, v, class, OpGet, c.uncachedRules)
+}
+
+// checkAccessible refuses an operation that no permission of a class can grant.
+func checkAccessible(v *Visit, class, op string) error {
 	if err := checkClassName(class); err != nil || v.By.Node {
 		return err
 	}
@@ -106,18 +123,23 @@ func (c *Classes) may(ctx context.Context, v *Visit, class, op string) error {
 	if class == UserClass && op == OpFind && !v.Users {
 		return denied(op, class, "%s in class %s needs the master key, or the setting users.search", op, class)
 	}
-	return c.Permit(ctx, v, class, op)
+	return nil
 }
 
 // Permit refuses an operation that the permissions of a class do not grant to the caller of the request v. The error is
 // a [data.ErrForbidden], or a [data.ErrNotFound] if the class does not exist.
 func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error {
+	return c.permit(ctx, v, class, op, c.latestRules)
+}
+
+// permit implements [Classes.Permit]. It calls reread if the cached rules of the class have no permissions.
+func (c *Classes) permit(ctx context.Context, v *Visit, class, op string, reread func(context.Context, *Visit, string) (*rules, error)) error {
 	if v.By.Node {
 		return nil
 	}
 	r, err := c.rulesOf(ctx, v, class)
 	if err == nil && len(r.rights) == 0 && isOwn(class) && !v.Outdated {
-		r, err = c.latestRules(ctx, v, class)
+		r, err = reread(ctx, v, class)
 	}
 	if err != nil {
 		return err
@@ -136,7 +158,7 @@ func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error 
 	}
 }
 
-// latestRules is rulesOf without the cache, for a class that seems to have no permissions. A client may have just
+// latestRules reads the rules again, for a class that seems to have no permissions. A client may have just
 // created it through another node. That stores the rules before the first object, so they are read last.
 func (c *Classes) latestRules(ctx context.Context, v *Visit, class string) (*rules, error) {
 	exists, err := c.known(ctx, v, class)
@@ -146,6 +168,10 @@ func (c *Classes) latestRules(ctx context.Context, v *Visit, class string) (*rul
 	if !exists {
 		return nil, errNoClass
 	}
+	return c.uncachedRules(ctx, v, class)
+}
+
+func (c *Classes) uncachedRules(ctx context.Context, v *Visit, class string) (*rules, error) {
 	c.cache.forget(data.Place{App: v.App, Class: PermissionClass, ID: class})
 	return c.rulesOf(ctx, v, class)
 }

@@ -3,6 +3,7 @@ package leanrest
 import (
 	"context"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -88,5 +89,24 @@ func TestClassCheckIsCached(t *testing.T) {
 		if reads.gets.Load() != 0 || reads.finds.Load() != 1 {
 			t.Errorf("%d reads for the second save and %d queries in all, want 0 and 1", reads.gets.Load(), reads.finds.Load())
 		}
+	}
+}
+
+func TestIncludeSearchesNoMissingClass(t *testing.T) {
+	w := newRuleWorld(t).upgraded(true)
+	w.rules("Note", `{"get":{"*":true}}`)
+	w.rules("Pot", `{"get":{"*":true}}`)
+	w.store("Pot", "a", `{"name":"teapot"}`)
+	w.store("Secret", "a", `{"name":"hidden"}`)
+	w.store("Note", "a", `{"all":[`+pointerTo("Pot", "a")+`,`+pointerTo("Secret", "a")+`,`+pointerTo("Missing", "a")+`]}`)
+	reads := &readCounter{Store: w.objects}
+	w.objects = reads
+	w.rest = Handler(w.world, people.Options{}, nil)
+	got := w.client(get, "/1.1/classes/Note/a?include=all", "")
+	if got.ok(nil); !strings.Contains(got.text, "teapot") || strings.Contains(got.text, "hidden") {
+		t.Errorf("only the open class must be included: %s", got.text)
+	}
+	if finds := reads.finds.Load(); finds != 1 {
+		t.Errorf("%d queries, want one for the open class", finds)
 	}
 }
