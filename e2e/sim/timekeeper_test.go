@@ -28,7 +28,7 @@ type timekeeper struct {
 	notBefore map[string]time.Time
 }
 
-// newTimekeeper sends a message under the default retention and, if strict, some with timers.
+// newTimekeeper sends a message under the app's retention and, if strict, some with timers.
 func (w *world) newTimekeeper(ctx context.Context, strict bool) *timekeeper {
 	k := &timekeeper{w: w, strict: strict, keptUntil: map[string]time.Time{}, notBefore: map[string]time.Time{}}
 	k.must(ctx, "creating a conversation", func(ctx context.Context) error {
