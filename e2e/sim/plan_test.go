@@ -14,6 +14,7 @@ type plan struct {
 	nodes, shards int
 	edges         int
 	keyless       bool // the edges tunnel their clients
+	keepsForever  bool // the app has no retention, so old messages can be imported
 	ca            caMode
 	trouble       time.Duration // how long the nemesis is at work
 	kinds         []kind        // the faults there are

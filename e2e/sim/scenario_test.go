@@ -82,10 +82,12 @@ var scenarios = map[string]scenario{
 	"import undo": {plan: func(p *plan) {
 		p.nodes, p.edges, p.shards, p.operated = 3, 1, 2, true
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots}
+		p.keepsForever = true
 	}, play: importUndo},
 	"import records": {plan: func(p *plan) {
 		p.nodes, p.edges, p.shards, p.operated = 3, 1, 2, true
 		p.kinds = []kind{kill, powerOne, partition, breaking, transfer, snapshots}
+		p.keepsForever = true
 	}, play: importRecords},
 	"audit trail": {plan: func(p *plan) {
 		p.nodes, p.shards, p.operated = 3, 1, true

@@ -384,7 +384,7 @@ func (w *world) config(id wire.NodeID) node.Config {
 		Listen: node.Listen{Client: "c:1", Peer: "p:1", Gossip: "g:1"},
 		TLS:    node.TLS{CA: "-", Node: "-", Client: "-", PlainClients: true},
 		Bootstrap: node.Bootstrap{Shards: w.plan.shards, Apps: []node.BootstrapApp{
-			{ID: w.app, Name: string(w.app), Key: theKey, MasterKey: theMaster, Settings: appSettings()},
+			{ID: w.app, Name: string(w.app), Key: theKey, MasterKey: theMaster, Settings: w.appSettings()},
 		}},
 	}
 	for _, m := range w.nodes {
@@ -418,10 +418,12 @@ func (w *world) Alive(id wire.NodeID) bool {
 // Nodes implements load.World.
 func (w *world) Nodes() int { return len(w.machines) }
 
-// appSettings returns the settings of the simulator's app. It has a retention, so that a wrong clock could delete
-// messages.
-func appSettings() map[string]string {
+// appSettings returns the settings of the simulator's app. It usually has a retention, so that a wrong clock could
+// delete messages.
+func (w *world) appSettings() map[string]string {
 	settings := settingstest.Unlimited()
-	settings["messages.retention"] = "180d"
+	if !w.plan.keepsForever {
+		settings["messages.retention"] = "180d"
+	}
 	return settings
 }
