@@ -74,19 +74,28 @@ const (
 	ByImport        // see [state.Erase.Imported]
 )
 
+// progress is what an erasure has done so far.
+type progress struct {
+	adminapi.Erased
+
+	// interrupted means that a sweep failed and was repeated. Its leader may have erased rows without reporting them,
+	// so Rows is approximate.
+	interrupted bool
+}
+
 // Erase erases a user or a conversation. For a user, it first ends their sessions. It adds the erasure to the journal
 // as soon as the rows are gone, because the purge can take long, or fail.
 func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin) (adminapi.Erased, error) {
-	proof := adminapi.Erased{Erasure: target}
+	proof := progress{Erased: adminapi.Erased{Erasure: target}}
 	ownRows := 0 // rows that may exist only because of this erasure
 	marked, err := e.filters.mark(ctx, &target)
 	if err != nil {
-		return proof, err
+		return proof.Erased, err
 	}
 	if target.User != "" {
 		kicked, err := propose.As(ctx, e.router, kernel.Header{App: target.App}, jobQueue, &state.Kick{User: target.User})
 		if err != nil {
-			return proof, err
+			return proof.Erased, err
 		}
 		if kicked.Count == 0 { // the kick found no session with a tag (a device label such as "mobile")
 			ownRows = state.KickRows
@@ -96,22 +105,22 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure, origin Origin)
 	proof.OldNodes = !request.Thorough
 	sweeps, err := e.sweepUntilClean(ctx, request, &proof)
 	if err != nil {
-		return proof, err
+		return proof.Erased, err
 	}
 	if !marked { // if the app has got its filter meanwhile, the scan may have missed this user
 		if marked, err = e.filters.mark(ctx, &target); marked {
 			sweeps, err = e.sweepUntilClean(ctx, request, &proof) // what was addressed to the user before the mark
 		}
 		if err != nil {
-			return proof, err
+			return proof.Erased, err
 		}
 	}
-	proof.NothingFound = proof.Rows <= ownRows
+	proof.NothingFound = proof.Rows <= ownRows && !proof.interrupted
 	if err := e.Journal.Add(ctx, target); err != nil {
-		return proof, fmt.Errorf("record the erasure for restores: %w", err)
+		return proof.Erased, fmt.Errorf("record the erasure for restores: %w", err)
 	}
 	err = e.purgeFully(ctx, request, sweeps, &proof)
-	return proof, err
+	return proof.Erased, err
 }
 
 // Repeat erases a user or a conversation from an app that is being restored from an earlier backup. A restore repeats
@@ -122,7 +131,7 @@ func (e *Eraser) Repeat(ctx context.Context, target state.Erasure, purge bool) e
 			return err
 		}
 	}
-	request, proof := Sweep{Erasure: target, Thorough: true, Repeated: true}, new(adminapi.Erased)
+	request, proof := Sweep{Erasure: target, Thorough: true, Repeated: true}, new(progress)
 	sweeps, err := e.sweepUntilClean(ctx, request, proof)
 	if err != nil || !purge {
 		return err
@@ -131,7 +140,7 @@ func (e *Eraser) Repeat(ctx context.Context, target state.Erasure, purge bool) e
 }
 
 // purgeFully purges until no uploaded file is left. sweeps are the results of a sweep that found no matches.
-func (e *Eraser) purgeFully(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) error {
+func (e *Eraser) purgeFully(ctx context.Context, request Sweep, sweeps []Sweep, proof *progress) error {
 	for {
 		more, err := e.purge(ctx, request, sweeps, proof)
 		if err != nil || !more {
@@ -151,13 +160,13 @@ func (e *Eraser) purgeFully(ctx context.Context, request Sweep, sweeps []Sweep, 
 //
 // If that sweep scrubbed any copies, one more sweep runs. The purge truncates each Raft log up to the index at which
 // the last sweep began. The extra sweep puts that index after the scrubbing writes, so that the purge covers them too.
-func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *adminapi.Erased) ([]Sweep, error) {
+func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *progress) ([]Sweep, error) {
 	wasClean := false
 	for range maxSweeps {
 		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // let sessions end, and let rows in transit between shards arrive
 			return nil, err
 		}
-		sweeps, err := e.sweepAll(ctx, request)
+		sweeps, err := e.sweepAll(ctx, request, proof)
 		if err != nil {
 			return nil, err
 		}
@@ -176,7 +185,7 @@ func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *admi
 
 // purge removes the deleted data from the disks of all nodes, after a sweep that found no matches. It reports whether
 // further uploaded files might still need a purge.
-func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) (more bool, err error) {
+func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *progress) (more bool, err error) {
 	swept := time.Now()
 	if request.Files, more = tombstonesIn(sweeps); len(request.Files) > 0 {
 		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // wait for uploads that stored their content before the time in swept, so that the next sweep finds their objects
@@ -194,20 +203,17 @@ func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof
 }
 
 // sweepAll sweeps all shards, and starts again if a leader changes.
-func (e *Eraser) sweepAll(ctx context.Context, request Sweep) (sweeps []Sweep, err error) {
-	found := 0 // by attempts that failed
+func (e *Eraser) sweepAll(ctx context.Context, request Sweep, proof *progress) (sweeps []Sweep, err error) {
 	err = peer.WithLeaders(ctx, e.world, func(world cluster.World) (err error) {
-		for _, s := range sweeps {
-			found += s.Found
+		if sweeps, err = e.sweepLeaders(ctx, world, request); err != nil {
+			proof.interrupted = true
+			for _, s := range sweeps {
+				proof.Rows += s.Found
+			}
 		}
-		sweeps, err = e.sweepLeaders(ctx, world, request)
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	sweeps[0].Found += found
-	return sweeps, nil
+	return sweeps, err
 }
 
 // sweepLeaders makes the leaders of all shards sweep concurrently.
