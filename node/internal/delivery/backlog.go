@@ -23,8 +23,10 @@ type event struct {
 }
 
 // backlog holds the recent events of one [source] in Raft log order, so that dispatchers can find the logs that have
-// new entries. It is safe for concurrent use.
+// new entries. It is safe for concurrent use, but only the goroutine that reports Raft entries may stage and publish.
 type backlog struct {
+	staged []event // of the Raft entry that is being reported
+
 	mu         sync.Mutex
 	from       uint64 // the backlog has every event whose Raft index is greater than this one
 	startIndex uint64 // with startStamp, the shard's position when tracking began
@@ -33,18 +35,26 @@ type backlog struct {
 	events     []event
 }
 
-// add records the conversation log entry e, which was appended when the Raft entry a was applied.
-func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.startTrackingLocked(reloads, a.Index-1, a.Stamp)
+// stage records the conversation log entry e, which was appended when the Raft entry a was applied. Dispatchers do not
+// see it before [backlog.publish].
+func (b *backlog) stage(a *state.Applied, e *state.Appended) {
 	ev := event{index: a.Index, stamp: a.Stamp, id: e.Log.Conversation, before: e.After, offset: e.Offset}
 	if e.Entry != nil && e.Entry.Kind == state.EntryDestroyed {
 		ev.gone = e.Entry
 	}
-	b.events = append(b.events, ev)
+	b.staged = append(b.staged, ev)
+}
+
+// publish adds the staged events of the Raft entry a, all at once. A cursor is a Raft index, so a dispatcher that saw
+// only some of them would move past the others, and never deliver them.
+func (b *backlog) publish(a *state.Applied, reloads uint64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.startTrackingLocked(reloads, a.Index-1, a.Stamp)
+	b.events = append(b.events, b.staged...)
+	b.staged = slices.Delete(b.staged, 0, len(b.staged))
 	if over := len(b.events) - maxEvents; over > 0 {
-		b.dropUpto(b.events[over+maxEvents/4].index) // drop an extra quarter, so that not every add has to drop events
+		b.dropUpto(b.events[over+maxEvents/4].index) // drop an extra quarter, so that not every call has to drop events
 	}
 }
 

@@ -163,7 +163,11 @@ func (r *Conversations) Applied(a state.Applied) {
 // addToBacklogs records the log entries that a Raft entry has appended, and wakes the dispatchers that read those logs.
 // The parameter `people` is true for the logs of events about people, and false for conversation logs.
 func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appended, people bool) {
-	var last source
+	type touched struct {
+		source  source
+		backlog *backlog
+	}
+	all := make([]touched, 0, 4) // on the stack, for the usual few apps
 	for i := range appended {
 		e := &appended[i]
 		s := source{e.Log.App, people}
@@ -171,11 +175,14 @@ func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appende
 		if b == nil || !isDeliverable(e.Log.Conversation) {
 			continue
 		}
-		b.add(a, e, r.state.Reloads())
-		if s != last {
-			last = s
-			r.wake(s)
+		if len(b.staged) == 0 {
+			all = append(all, touched{s, b})
 		}
+		b.stage(a, e)
+	}
+	for _, t := range all {
+		t.backlog.publish(a, r.state.Reloads())
+		r.wake(t.source)
 	}
 }
 
