@@ -167,11 +167,12 @@ func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appende
 		source  source
 		backlog *backlog
 	}
-	all := make([]touched, 0, 4) // on the stack, for the usual few apps
+	all := make([]touched, 0, 4)   // on the stack, for the usual few apps
+	backlogs := *r.backlogs.Load() // loaded once, so that a new backlog gets all of the entry or nothing
 	for i := range appended {
 		e := &appended[i]
 		s := source{e.Log.App, people}
-		b := r.backlog(s)
+		b := backlogs[s]
 		if b == nil || !isDeliverable(e.Log.Conversation) {
 			continue
 		}

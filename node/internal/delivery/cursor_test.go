@@ -2,12 +2,14 @@ package delivery
 
 import (
 	"context"
+	"errors"
 	"strconv"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -38,6 +40,41 @@ func TestCursorInBackground(t *testing.T) {
 		synctest.Wait()
 		if moves := w.place().Moves - before; moves != 4 || saved.Load() != 2 {
 			w.t.Errorf("%d of %d cursors were saved in the background, want 2 of 4", saved.Load(), moves)
+		}
+	})
+}
+
+// A dispatcher that took its predecessor's move for its own would not know of the retries which that move has queued.
+func TestMoveWithUnknownOutcome(t *testing.T) {
+	test(t, func(w *fixture) {
+		w.r.Close()
+		var instead kernel.Command // the next proposal applies this, and times out
+		d := newDispatcher(w.r, sinkKey{"app", "ear"}, w.fakeSink, func(_ context.Context, _ wire.AppID, c kernel.Command) error {
+			if instead != nil {
+				_, err := w.do(instead)
+				instead = nil
+				return errors.Join(err, context.DeadlineExceeded)
+			}
+			result, err := w.do(c)
+			if err == nil && result.Refusal != kernel.None {
+				err = &kernel.RefusedError{Refusal: result.Refusal}
+			}
+			return err
+		})
+		d.setCursor(w.place())
+		instead = &outlet.Move{Shard: w.st.Slots().First, Name: "ear", After: w.place().Moves, Late: []outlet.Late{{Conversation: "a"}}}
+		if err := d.move(w.t.Context(), &outlet.Move{}); err == nil || w.place().Late != 1 {
+			w.t.Errorf("the predecessor's move was applied: %v, with %d retries", err, w.place().Late)
+		}
+
+		d.setCursor(w.place())
+		if err := d.move(w.t.Context(), &outlet.Move{}); err != nil {
+			w.t.Fatal(err)
+		}
+		own := &outlet.Move{}
+		instead = own
+		if err := d.move(w.t.Context(), own); err != nil {
+			w.t.Errorf("its own later move was applied: %v", err)
 		}
 	})
 }

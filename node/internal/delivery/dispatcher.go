@@ -65,6 +65,9 @@ type dispatcher struct {
 	retries      retryQueue
 	delivered    map[wire.ConversationID]deliveredOffset
 	filtered     filterResult
+	// moved means that a move has succeeded since the cursor was loaded. Until then, an earlier dispatcher's last move
+	// may still be on its way, and be applied in place of this one's.
+	moved bool
 
 	running    sync.WaitGroup
 	finished   chan *task
@@ -126,6 +129,7 @@ func (t *dispatcher) lead(ctx context.Context) error {
 		return err
 	}
 	t.setCursor(cursor)
+	t.moved = false
 	t.retries, t.delivered = newRetryQueue(rows), map[wire.ConversationID]deliveredOffset{}
 	for _, r := range cursor.Edge {
 		t.delivered[r.Conversation] = deliveredOffset{r.Offset, cursor.Upto + 1}
@@ -381,8 +385,9 @@ func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
 			return readErr
 		}
 		refused, _ := errors.AsType[*kernel.RefusedError](err)
-		ours := refused != nil && refused.Refusal == kernel.Conflict && mayHaveApplied && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
+		ours := refused != nil && refused.Refusal == kernel.Conflict && mayHaveApplied && t.moved && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
 		if err == nil || ours {
+			t.moved = true
 			t.setCursor(cursor)
 			maps.DeleteFunc(t.delivered, func(_ wire.ConversationID, r deliveredOffset) bool { return r.index <= cursor.Upto })
 			return nil
