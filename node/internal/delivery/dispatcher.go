@@ -385,7 +385,7 @@ func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
 			return readErr
 		}
 		refused, _ := errors.AsType[*kernel.RefusedError](err)
-		ours := refused != nil && refused.Refusal == kernel.Conflict && mayHaveApplied && t.moved && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
+		ours := refused != nil && refused.Refusal == kernel.Conflict && mayHaveApplied && t.isResultOf(m, &cursor)
 		if err == nil || ours {
 			t.moved = true
 			t.setCursor(cursor)
@@ -396,4 +396,9 @@ func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
 			return fmt.Errorf("save the delivery cursor: %w", err)
 		}
 	}
+}
+
+// isResultOf reports whether the stored cursor shows that m, whose outcome was unknown, has been applied.
+func (t *dispatcher) isResultOf(m *outlet.Move, stored *outlet.Place) bool {
+	return t.moved && stored.Moves == m.After+1 && stored.Upto >= m.Upto
 }
