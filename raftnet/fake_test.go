@@ -32,10 +32,11 @@ type network struct {
 		cut      map[[2]wire.NodeID]bool
 		lose     func(from, to wire.NodeID, k kind) bool
 		sent     map[kind]int
-		fifo     bool        // nothing overtakes
-		last     time.Time   // when the last frame is due
-		slow     wire.NodeID // frames to this node queue for a link of 2 Mbit/s
-		drained  time.Time   // when that queue is empty
+		fifo     bool          // nothing overtakes
+		last     time.Time     // when the last frame is due
+		slow     wire.NodeID   // frames to this node queue for a slow link
+		perByte  time.Duration // how long that link takes for a byte
+		drained  time.Time     // when that queue is empty
 	}
 }
 
@@ -95,7 +96,7 @@ func (e end) Send(to wire.NodeID, _ wire.ShardID, frame []byte, u Urgency) error
 		delay += e.mu.soon
 	}
 	if to == e.mu.slow {
-		queued := max(time.Until(e.mu.drained), 0) + time.Duration(len(frame))*4*time.Microsecond
+		queued := max(time.Until(e.mu.drained), 0) + time.Duration(len(frame))*e.mu.perByte
 		e.mu.drained, delay = time.Now().Add(queued), delay+queued
 	}
 	if e.mu.fifo {

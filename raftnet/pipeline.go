@@ -2,7 +2,6 @@ package raftnet
 
 import (
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -188,9 +187,15 @@ func (p *pipeline) retransmit() {
 	}
 }
 
-// congestedLocked reports whether a bulky append has had no response for a round; see slow_link.go.
+// congestedLocked reports whether the appends that have had no response for a round are bulky together; see slow_link.go.
 func (p *pipeline) congestedLocked(now time.Time) bool {
-	return slices.ContainsFunc(p.mu.flying, func(f *appendFuture) bool { return now.Sub(f.start) >= p.t.opts.Round && isBulky(f.args) })
+	unanswered := 0
+	for _, f := range p.mu.flying {
+		if now.Sub(f.start) >= p.t.opts.Round {
+			unanswered += appendSize(f.args)
+		}
+	}
+	return unanswered > bulkyBytes
 }
 
 // overdueLocked returns copies of the appends to retransmit, with their current IDs.
