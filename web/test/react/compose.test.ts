@@ -373,18 +373,27 @@ describe.runIf(hasChromium)("writing", () => {
     const users = [bob.client.user];
     const page = await stage.show(bob);
     const reason = () => shows(page, ".qr-composer-denied [role=status]");
-    // The page's clock stands still until the countdown has been seen.
+    // The page's clocks stop at a limit until the countdown has been seen. Slow mode ends by the monotonic one.
     await page.locator(".qr-notice").waitFor();
     const clock = await page.evaluateHandle(() => {
       const { now } = Date;
-      const clock = { millis: now(), resume: () => void (Date.now = now) };
-      Date.now = () => clock.millis;
+      const monotonic = performance.now.bind(performance);
+      const origin = now() - monotonic();
+      const clock = {
+        limit: now(),
+        resume() {
+          Date.now = now;
+          performance.now = monotonic;
+        },
+      };
+      Date.now = () => Math.min(now(), clock.limit);
+      performance.now = () => Math.min(monotonic(), clock.limit - origin);
       return clock;
     });
     await send("one");
     await shows(page, stored).toEqual(["one"]);
     await clock.evaluate(
-      (clock, sent) => (clock.millis = sent + 1900),
+      (clock, sent) => (clock.limit = sent + 1900),
       Number((await history(ann))[0]!.timestampMillis),
     );
     await shows(page, ".qr-composer [role=timer]").toEqual([

@@ -331,6 +331,20 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     await reloadPage(page);
     await stage.show(ann);
     await attached().toEqual(["Voice message", "Voice message"]);
+    // The recording lasts about two seconds, and its end would move the slider back before a slow poll reads it.
+    await page.evaluate(() => {
+      const { prototype } = HTMLMediaElement;
+      const { play } = prototype;
+      prototype.play = function () {
+        prototype.play = play;
+        this.addEventListener(
+          "ended",
+          (end) => end.stopImmediatePropagation(),
+          true,
+        );
+        return play.call(this);
+      };
+    });
     await button("Play").last().click();
     await expect
       .poll(async () => +(await page.getByRole("slider").last().inputValue()))
