@@ -67,6 +67,8 @@ async function receive(): Promise<Delivery[]> {
       "events.types": "all people bans invites",
       "events.before": url,
       "events.before.texts": "all",
+      // The maximum, because a late answer from this process refuses the request.
+      "events.before.timeout": "8s",
       "events.secret": secret,
       "push.withdraw": "on",
       "push.notice":
