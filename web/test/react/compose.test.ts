@@ -381,7 +381,7 @@ describe.runIf(hasChromium)("writing", () => {
       const origin = now() - monotonic();
       const clock = {
         limit: now(),
-        resume() {
+        resume: () => {
           Date.now = now;
           performance.now = monotonic;
         },

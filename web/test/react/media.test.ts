@@ -334,7 +334,7 @@ describe.runIf(hasChromium)("photos, files and voice messages", () => {
     // The recording lasts about two seconds, and its end would move the slider back before a slow poll reads it.
     await page.evaluate(() => {
       const { prototype } = HTMLMediaElement;
-      const { play } = prototype;
+      const play = Reflect.get(prototype, "play");
       prototype.play = function () {
         prototype.play = play;
         this.addEventListener(
