@@ -301,9 +301,9 @@ test("fault 12: rights follow mutes, slow mode, removal and the time to recall",
   await talk.send("oops");
   const [own] = (await talk.history()).messages;
   // A welcome that is read late makes the client's idea of the cluster's clock lag.
-  const now = vi.spyOn(Date, "now").mockReturnValue(Date.now());
+  vi.useFakeTimers({ toFake: ["Date", "performance"] });
   const until = rights().recallUntil(own!) - Date.now() + ann.serverMillis;
-  now.mockRestore();
+  vi.useRealTimers();
   expect(until).toBe(Number(own!.timestampMillis) + 1000);
 
   const before = rights();
