@@ -66,6 +66,23 @@ describe.runIf(hasChromium)("sign-in links", () => {
     await signOut(page, "your link may still work");
   });
 
+  test("the console takes a link that is opened while it loads", async () => {
+    const { origin, pathname, hash } = new URL(quorate("console"));
+    const page = await browser.newPage({ locale: "en-GB" });
+    await page.addInitScript((hash) => {
+      // This runs right after the first render, before React's passive effects.
+      new MutationObserver((_, observer) => {
+        if (!document.querySelector(".sign-in")) return;
+        observer.disconnect();
+        history.replaceState(null, "", hash);
+        dispatchEvent(new HashChangeEvent("hashchange"));
+      }).observe(document, { childList: true, subtree: true });
+    }, hash);
+    await page.goto(origin + pathname);
+    await page.getByRole("button", { name: "Sign out" }).waitFor();
+    expect(page.url()).not.toContain("key=");
+  });
+
   test("signing out of the console ends the link, but not the operator's own key", async () => {
     const { key } = JSON.parse(
       quorate("operator key create ann --read-only --json"),

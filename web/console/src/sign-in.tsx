@@ -1,4 +1,10 @@
-import { useCallback, useEffect, useMemo, useState } from "react";
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useState,
+} from "react";
 import { Api, type ApiError } from "./api.js";
 import { useQuery } from "./query.js";
 import {
@@ -75,7 +81,8 @@ export function SignInGate() {
     setKey("");
     setReason(why);
   }, []);
-  useEffect(() => {
+  // A passive effect would miss a link that is opened just after the first render has read the URL.
+  useLayoutEffect(() => {
     const changed = () => {
       const current = currentKey();
       setKey(current);
