@@ -3,7 +3,7 @@ import { cacheOf, type Cache } from "./cache.js";
 import { ChatOverlay } from "./chat-overlay.js";
 import { ChatResume } from "./chat-resume.js";
 import type { Client } from "./client.js";
-import { DueTimer, isDue, nextDue, withoutDuePreview } from "./disappearing.js";
+import { DueTimer, isDue, nextDue } from "./disappearing.js";
 import {
   ArchiveFilter,
   type Chat,
@@ -65,6 +65,8 @@ export class ChatList extends Live {
   readonly #disappearing = new DueTimer(this.client, this.signal, () =>
     this.#save(),
   );
+  /** When the list was last saved, by the cluster's clock. The store lacks the previews that were due by then. */
+  #savedMillis = 0;
   #known = new Map<string, Chat>();
   /** What events have told of since the last reset, which makes a new set. No page replaces these. */
   #told?: Set<string>;
@@ -341,6 +343,7 @@ export class ChatList extends Live {
   }
 
   #save(): void {
+    this.#savedMillis = this.client.serverMillis;
     if (!this.signal.aborted) this.#store?.putList(this.#held);
     this.#publish();
   }
@@ -353,11 +356,13 @@ export class ChatList extends Live {
       .filter((chat) => this.#wants(chat))
       .sort(compareChats);
     this.totals = overlayTotals(this.#totals, known, this.#overlay.apply);
+    // A preview that fell due after the last save is still in the store, so it needs the timer too. A welcome can set the clock back.
+    const removedUntil = Math.min(this.#savedMillis, this.client.serverMillis);
     this.#disappearing.set(
       nextDue(
-        [...known, ...this.chats].map(
-          (chat) => withoutDuePreview(chat, this.client).last,
-        ),
+        [...known, ...this.chats]
+          .map(({ last }) => last)
+          .filter((last) => nextDue([last]) > removedUntil),
       ),
     );
     this.#views.progress();

@@ -2,6 +2,7 @@
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import {
   ChatList,
+  ChatSchema,
   Kind,
   MemoryStore,
   MessageSchema,
@@ -237,6 +238,27 @@ test("a thumbnail disappears with its message", async () => {
   await pass(66_000);
   expect(await keysOf(store)).toEqual(["tea", "~thread root tea"]);
 });
+
+test.for([1, 2, 3, 4, 5, 6, 7, 8])(
+  "offline, a preview leaves the store if it falls due at reading %i of the clock",
+  async (reading) => {
+    const store = new MemoryStore();
+    const { client } = fakeClient({ user: "tom" });
+    const due = client.serverMillis + 1;
+    const last = { seq: 1n, disappearsMillis: BigInt(due) };
+    await store.put("chats", "list", {
+      chats: [create(ChatSchema, { conversation: "tea", last })],
+    });
+    let readings = 0;
+    vi.spyOn(client, "serverMillis", "get").mockImplementation(() =>
+      ++readings < reading ? due - 1 : due,
+    );
+    new ChatList(client, { store });
+    await pass(2000);
+    const { chats } = (await store.get("chats", "list"))!;
+    expect(chats.map((chat) => chat.last)).toEqual([undefined]);
+  },
+);
 
 test("a chat that the user has left takes its threads and thumbnails with it", async () => {
   const { store, node, report } = await withThumbnail();
