@@ -97,9 +97,9 @@ func TestHelmRehearsal(t *testing.T) {
 		r.check(err)
 		passphrase := filepath.Join(r.dir, "passphrase")
 		r.check(os.WriteFile(passphrase, regexp.MustCompile(`\b[A-Z2-7]{26}\b`).Find(said), 0o400))
-		var backups string
-		r.await("a scheduled backup", func() (err error) {
-			if backups, err = output(r.pods[0].command("backup", "list", location, "--json")); err == nil && backups == "" {
+		r.await("a scheduled backup", func() error {
+			list, err := output(r.pods[0].command("backup", "list", location, "--json"))
+			if err == nil && list == "" {
 				err = errors.New("there is none")
 			}
 			return err
@@ -112,6 +112,8 @@ func TestHelmRehearsal(t *testing.T) {
 		r.upgrade(values + ",edge.webIdentity.role=" + ststest.Role)
 		r.front, r.pods[2], r.pods[1], r.pods[0] = r.edge("b"), r.storage(2), r.storage(1), r.storage(0)
 		r.awaitCluster(append(r.pods, r.front)...)
+		// Several pods may have begun a backup at once, so the list is final only now that they are gone.
+		backups := r.pods[0].exec("backup", "list", location, "--json", "--passphrase-file", passphrase)
 		r.pods[0].exec("backup", "restore", location, "--passphrase-file", passphrase)
 		for command, want := range map[string]string{"app list": r.chat.ID, "operator key list": "ann", "audit": "name=ann", "doctor": "is muted"} {
 			if got := r.pods[0].exec(strings.Fields(command)...); !strings.Contains(got, want) {
