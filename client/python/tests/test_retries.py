@@ -75,7 +75,10 @@ def test_retries_are_bounded_and_can_be_continued(chat: Quorate, proxied: Quorat
     assert texts(chat) == ["once"]
 
 
-def test_a_silent_server_times_out(proxied: Quorate, proxy: Proxy) -> None:
+def test_a_silent_server_times_out(proxied: Quorate, proxy: Proxy, monkeypatch: pytest.MonkeyPatch) -> None:
+    # On a busy machine, the short timeout could pass while the client still connects or writes.
+    timeout = httpx.Timeout
+    monkeypatch.setattr(httpx, "Timeout", lambda seconds, connect: timeout(60, read=seconds))
     over = Event()
     proxy.faults = [("history", lambda _: over.wait(120) and None)]
     with pytest.raises(QuorateError, match="ReadTimeout") as raised:

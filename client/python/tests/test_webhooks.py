@@ -13,6 +13,8 @@ from servers import Request, serving
 from quorate import Quorate, QuorateError, verify_hook, verify_push, verify_webhook
 
 SECRET, OTHER = ("whsec_" + base64.b64encode(byte * 32).decode() for byte in (b"a", b"b"))
+# A busy machine can stall a hook for longer than the default, which refuses the request.
+HOOK_TIMEOUT = {"events.before.timeout": "8s"}
 
 
 def from_guide(page: str, name: str) -> Callable[..., Any]:
@@ -34,7 +36,7 @@ def received(cluster: Cluster) -> Iterator[dict[str, Request]]:
     with serving(record) as url, Quorate(app.servers, app.id, app.master_key) as chat:
         app.admin("PUT", "app/push/webhook", {"url": url, "secret": SECRET, "old_secret": OTHER})
         events = {"events.webhook": url, "events.before": url, "events.types": "all bans", "events.secret": SECRET}
-        chat.update_app(settings={**events, "push.notice": '{"alert":"New"}'})
+        chat.update_app(settings={**events, **HOOK_TIMEOUT, "push.notice": '{"alert":"New"}'})
         chat.create_conversation(id="tea", members=["ann", "bob"])
         chat.as_user("bob").set_device(id="phone", service="webhook", token="bobs-token")
 
@@ -95,7 +97,7 @@ def test_the_guides_hook_refuses_links(app: App) -> None:
         serving(lambda request: httpx.Response(200, json=on_hook(request.body, request.headers, SECRET))) as url,
         Quorate(app.servers, app.id, app.master_key) as chat,
     ):
-        chat.update_app(settings={"events.before": url, "events.secret": SECRET})
+        chat.update_app(settings={"events.before": url, "events.secret": SECRET, **HOOK_TIMEOUT})
         ann = chat.as_user("ann")
         chat.create_conversation(id="tea", owner="ann", members=["bob"])
         assert ann.send_message(conversation="tea", text="Hello")["seq"] == 1
