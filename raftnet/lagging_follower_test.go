@@ -42,16 +42,17 @@ func TestSpareFollower(t *testing.T) {
 		}
 		g.agree(written)
 
-		// Large entries have no pauses: what one gathers might not fit an append.
+		// Large entries have no pauses: what one gathers might not fit an append. The pause that finds this out gathers
+		// up to 35 of them, so the sample must be much larger.
 		before := g.net.count(kindAppend)
-		for range 50 {
+		for range 200 {
 			written++
 			if err := l.raft.Apply(make([]byte, 100<<10), 0).Error(); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if appends := g.net.count(kindAppend) - before; appends < 75 {
-			t.Errorf("%d appends for 50 large entries, want nearly one to each follower", appends)
+		if appends := g.net.count(kindAppend) - before; appends < 300 {
+			t.Errorf("%d appends for 200 large entries, want nearly one to each follower", appends)
 		}
 
 		write(1000)
