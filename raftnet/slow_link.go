@@ -16,16 +16,21 @@ import (
 //   - It is sent once in each round.
 //   - After a round without a response, a pipeline ends, and raft sends one append at a time. A pipeline's appends count
 //     together, because it repeats them all.
-//   - Such an append shrinks in each further round. The follower's next appends start at that size, and grow as long as
+//   - Such an append shrinks in each further round. The follower's next appends start at that size, and double as long as
 //     they are answered quickly.
 //
-// All this changes only the size and the timing of appends, which raft does not depend on. A link must still carry one
-// entry in a round.
+// All this changes only the size and the timing of appends, which raft does not depend on. A link must still carry
+// minLimitBytes, or one entry if that is larger, in well under a round: about 1 Mbit/s for each shard that is behind.
 
-// bulkyBytes is the size above which an append is bulky. No append shrinks further. A smaller one is sent three times
-// in a round, and a link that cannot carry those copies never drains its queue. So this size sets the slowest link over
-// which a follower catches up: about 250 kbit/s for each shard that is behind.
-const bulkyBytes = 8 << 10
+const (
+	// bulkyBytes is the size above which an append is bulky. It is far below minLimitBytes, so that a shrunken append is
+	// still bulky. Three copies of one in each round would fill a link of 1.7 Mbit/s, whose queue would never drain.
+	bulkyBytes = 8 << 10
+
+	// minLimitBytes is the size below which no append shrinks. A slow disk or lost frames also cost responses, and smaller
+	// appends would then only delay the follower.
+	minLimitBytes = 64 << 10
+)
 
 func isBulky(m *raft.AppendEntriesRequest) bool { return appendSize(m) > bulkyBytes }
 
@@ -48,7 +53,7 @@ func (l *appendLimits) of(follower wire.NodeID, ceiling int) int {
 // shrink truncates an unanswered append, and lowers the follower's limit. The append must have a new ID already, so
 // that a late response to the longer one is dropped.
 func (l *appendLimits) shrink(follower wire.NodeID, m *raft.AppendEntriesRequest) {
-	limit := max(appendSize(m)/4, bulkyBytes)
+	limit := max(appendSize(m)/4, minLimitBytes)
 	limitEntries(m, limit)
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -58,13 +63,11 @@ func (l *appendLimits) shrink(follower wire.NodeID, m *raft.AppendEntriesRequest
 	l.bytes[follower] = limit
 }
 
-// answered raises the follower's limit after an append that used most of it, towards the size that would take two thirds
-// of a round. The limit at most doubles. Smaller steps let it recover on a link with a long round trip.
+// answered raises the follower's limit if an append of twice the size would also have been in time.
 func (l *appendLimits) answered(follower wire.NodeID, m *raft.AppendEntriesRequest, took, round time.Duration) {
-	size, growth := appendSize(m), min(2, float64(round*2/3)/float64(took))
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if limit, ok := l.bytes[follower]; ok && 2*size > limit && growth > 1 {
-		l.bytes[follower] = int(growth * float64(max(limit, size)))
+	if limit, ok := l.bytes[follower]; ok && took < round/3 {
+		l.bytes[follower] = max(limit, 2*appendSize(m))
 	}
 }

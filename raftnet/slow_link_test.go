@@ -11,7 +11,7 @@ import (
 // TestFollowerCatchesUpOverASlowLink has a backlog that takes 40 s at the link's rate. The follower returns before its
 // pipeline has timed out, or long after that.
 func TestFollowerCatchesUpOverASlowLink(t *testing.T) {
-	for _, c := range []struct{ kbits, entryBytes int }{{2000, 100_000}, {2000, 5000}, {1600, 5000}, {1000, 500}, {500, 5000}, {250, 5000}} {
+	for _, c := range []struct{ kbits, entryBytes int }{{2000, 100_000}, {2000, 5000}, {1600, 5000}, {1000, 5000}, {1000, 500}} {
 		for _, absence := range []time.Duration{0, 5 * time.Second, time.Minute} {
 			t.Run(fmt.Sprintf("%+v/%v", c, absence), func(t *testing.T) {
 				withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
@@ -25,14 +25,14 @@ func TestFollowerCatchesUpOverASlowLink(t *testing.T) {
 	}
 }
 
-// TestFollowerCatchesUpOverALongLink has a round trip of 400 ms. The appends have shrunk while the follower was away. At
-// that size, the backlog would take 400 s.
+// TestFollowerCatchesUpOverALongLink has a round trip of 400 ms, so the appends stay at the size to which they shrank
+// while the follower was away. With one entry in each, the backlog would take 400 s.
 func TestFollowerCatchesUpOverALongLink(t *testing.T) {
 	withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
 		far := g.leaveBehind(l, 1000, 5000)
 		time.Sleep(time.Minute)
 		g.net.set(func() { g.net.mu.minDelay, g.net.mu.maxDelay = 200*time.Millisecond, 200*time.Millisecond })
-		g.catchesUp(far, l, 20*time.Second)
+		g.catchesUp(far, l, 40*time.Second)
 	})
 }
 
