@@ -153,8 +153,10 @@ describe("a conversation", () => {
     const [sent] = (await pair.history({})).messages;
     await pair.call("sendReceipts", { ids: [sent!.id] });
     await labelled(/^You, .*, Seen$/);
-    pair.typing();
-    await sees("Bob is typing…");
+    await waitFor(() => {
+      pair.typing(); // any one may be dropped
+      screen.getByText("Bob is typing…");
+    });
     await pair.send("there you are");
     await sees("there you are");
     expect(AccessibilityInfo.announceForAccessibility).toHaveBeenCalledWith(
