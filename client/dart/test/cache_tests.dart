@@ -1,6 +1,8 @@
 import 'dart:io';
 
 import 'package:quorate/quorate.dart';
+import 'package:quorate/src/client.dart';
+import 'package:quorate/src/store/stored_chats.dart';
 import 'package:quorate/src/waiting.dart';
 import 'package:quorate/src/wire/message.dart';
 
@@ -193,6 +195,23 @@ void cacheTests() {
     }
     await later.close();
     expect(rangeOf(await loaded(node.client(store: store))).$3, 1);
+  });
+
+  test('a due preview leaves the store although the list publishes before its timer', () async {
+    final (store, node, due) = (FlakyStore(), FakeNode(), nowMillis() + 3600000);
+    final client = node.client(store: store);
+    final chat = _chat(1).copyWith(last: () => message(1).copyWith(disappearsMillis: due));
+    await watched(node, client, ChatsChanged(reset: true, chats: [chat]));
+    await client.core.records.flush();
+    final written = _spy(store, 'put');
+    node
+      ..welcome = node.welcome.copyWith(serverMillis: due)
+      ..disconnect();
+    // Only microtasks run from the welcome to the publish, so the timer cannot fire first.
+    await node.next();
+    client.outbox.send('other', 'hi').ignore();
+    await eventually(() => written.contains('chat'), true);
+    expect((await StoredChats(client.core).get())!.chats.single.last, null);
   });
 
   test('a store that release 0cf5fcdd wrote opens whole, also on a full disk', () async {

@@ -111,6 +111,34 @@ final class CacheTests: XCTestCase {
     try await jumped
   }
 
+  func testDuePreviewLeavesTheStoreBehindAnUnsentMessageAndAfterAShow() async throws {
+    let day: Int64 = 86_400_000
+    var chat = Chat(conversation: "c")
+    chat.last = message(1)
+    chat.last?.disappearsMillis = wallMillis() + day
+    try await withCache(of: store) { [chat] in $0.chats.put(ChatSpan(chats: [chat])) }
+    let client = try node.client(as: nil, store: store) { $0.user = "tom" }
+    let list = ChatList(client)
+    _ = try await client.outbox.send("unsent", to: "c")
+    try await list.states.reach { $0.chats.first?.last?.text == "unsent" }
+    let engine = await client.engine.current
+    try await Task { @QuorateActor in
+      try await engine.context.records.flush().value
+      // Nothing suspends between these two, so the timer cannot fire first.
+      engine.context.facts.update { $0.clockOrigin += day }
+      for view in engine.cache.views.lists { view.show() }
+    }.value
+    let deadline = monotonicMillis() + hangMillis
+    var previews: [Bool]?
+    while previews != [false], monotonicMillis() < deadline {
+      try await sleep(millis: 10)
+      previews = await StoredChats(context: engine.context, maxBytes: .max).read()?.chats.map { $0.last != nil }
+    }
+    expectEqual(previews, [false])
+    list.close()
+    await client.close()
+  }
+
   func testStoredListResumesAndPagesPastItsEnd() async throws {
     let chats = ["c", "b", "a"].map { Chat(conversation: $0) }
     try await withCache(of: store) { $0.chats.put(ChatSpan(chats: Array(chats[..<2]), more: true, cursor: "7")) }

@@ -78,6 +78,9 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
     private var listing: Listing? = null
     private var wanted = 0
 
+    /** When the list was last saved, by the cluster's clock. The store lacks the previews that were due by then. */
+    private var savedMillis = 0L
+
     /** The stored messages of the chats whose last message the user has hidden. Null: they are being read. */
     private val earlier = HashMap<String, List<Message>?>()
 
@@ -190,6 +193,7 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
     private fun show(next: ListTop) {
         if (!job.isActive) return
         top = next
+        savedMillis = client.serverMillis
         client.cache.chats.put(next)
         publish()
     }
@@ -200,7 +204,9 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
         view.chats = top.chats.map { it.withoutDuePreview(millis) }
         view.current = listing?.run { current && !refilling } == true
         views.changed()
-        disappearing.set(view.chats.map { it.last }.nextDue())
+        // A preview that fell due after the last save is still in the store, so it needs the timer too. A welcome can set the clock back.
+        val removedUntil = minOf(savedMillis, millis)
+        disappearing.set(top.chats.map { it.last }.filter { it.due > removedUntil }.nextDue())
         val needed = HashSet<String>()
         val (chats, totals) = top.copy(chats = view.chats).overlay(client.actions.all, client.outbox.previews(view.chats)) { id ->
             needed += id

@@ -2,6 +2,7 @@ package quorate.client
 
 import com.google.protobuf.ByteString
 import kotlinx.coroutines.awaitCancellation
+import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.launch
 import okhttp3.mockwebserver.MockResponse
@@ -143,6 +144,23 @@ class OfflineViewsTest {
         client.outbox.discard(id)
         shows("m1", "m4")
         assertCode(Code.NOT_FOUND) { client.outbox.edit(id, "late") }
+    }
+
+    @Test fun `a due preview leaves the store although the list publishes before its timer fires`() = withNode {
+        val client = offline()
+        val hour = 3_600_000L
+        val last = message(1) { disappearsMillis = client.serverMillis + hour }
+        client.save { client.cache.chats.put(ListTop(listOf(chat("c", last).build()))) }
+        ChatList(client).state.first { it.chats.isNotEmpty() }
+        client.loop.confined {
+            client.records.flush()
+            // Nothing suspends from here on, so the timer cannot fire first.
+            val before = DeviceClock.monotonic
+            DeviceClock.monotonic = { before() + hour } // it stays, because this clock never goes back
+            client.cache.views.publish(emptyList())
+        }
+        suspend fun stored() = client.loop.confined { StoredChats(client.records, ServerClock(client.records), DEFAULT_CACHE_BYTES).get() }
+        while (stored()!!.chats.single().hasLast()) delay(10)
     }
 
     @Test fun `an edited message that has never left goes once with its new content and keeps its place`() = withNode {

@@ -100,6 +100,9 @@ final class ChatList extends Live<ChatListState> {
   ChatsRecord? _record;
   _Listing? _listing;
 
+  /// When the list was last saved, by the cluster's clock. The store lacks the previews due by then.
+  int _savedMillis = 0;
+
   /// Whether the first event continues the stored list, unless it is a reset.
   bool _isResuming = false;
   late int _wanted = _pageSize;
@@ -221,6 +224,7 @@ final class ChatList extends Live<ChatListState> {
   }
 
   void _saveAndPublish() {
+    _savedMillis = core.serverMillis;
     if (!scope.isCancelled) _client.cache.chats.put(_record!);
     _publish();
   }
@@ -230,7 +234,11 @@ final class ChatList extends Live<ChatListState> {
     final (list, now, views) = (_listing, core.serverMillis, _client.cache.views);
     final isCurrent = _error == null && list != null && list.isCurrent && !list.isRefilling;
     final live = [...?_record?.chats.map((chat) => withoutDuePreview(chat, now))];
-    _disappearing.set(nextDue(live.map((chat) => chat.last).nonNulls));
+    // A preview that fell due after the last save is still in the store, so it needs the timer too.
+    // A welcome can set the clock back.
+    final removedUntil = min(_savedMillis, now);
+    final stored = [...?_record?.chats.map((chat) => chat.last).nonNulls];
+    _disappearing.set(nextDue(stored.where((last) => !isDue(last, removedUntil))));
     _error == null
         ? views.setList(this, (chats: live, isCurrent: isCurrent, prefetch: _prefetch))
         : views.remove(this);

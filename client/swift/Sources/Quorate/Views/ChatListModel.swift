@@ -39,6 +39,8 @@ final class ChatListModel: OpenList {
   private let disappearing: DueTimer
   /// As the cluster has it: without the user's actions, and with the previews whose time is over.
   private var span = ChatSpan()
+  /// When the list was last saved, by the cluster's clock. The store lacks the previews that were due by then.
+  private var savedMillis: Int64 = 0
   private var listing: Listing?
   /// Whether the first event continues the stored list, unless it is a reset.
   private var isResuming = false
@@ -88,8 +90,13 @@ final class ChatListModel: OpenList {
     guard hidden.allSatisfy({ earlier[$0] != nil }) else { return readEarlier(of: hidden) }
     unsent = outbox.unfailed
     var visible = span.overlaid(with: all, earlier: earlier, unsent: unsent, from: context.user)
-    visible.chats.removeDuePreviews(at: context.serverMillis)
-    disappearing.set(visible.chats.nextDue)
+    let now = context.serverMillis
+    visible.chats.removeDuePreviews(at: now)
+    // The store still has a preview that the overlay hides or that fell due after the last save, so it needs the timer
+    // too. A welcome can set the clock back.
+    var stored = span.chats
+    stored.removeDuePreviews(at: min(savedMillis, now))
+    disappearing.set(min(visible.chats.nextDue, stored.nextDue))
     shown.update {
       ($0.chats, $0.totals, $0.more) = (visible.chats, visible.totals, listing != nil && span.more)
       ($0.current, $0.error) = (isCurrent, error)
@@ -192,6 +199,7 @@ final class ChatListModel: OpenList {
   }
 
   private func showAndSave() {
+    savedMillis = context.serverMillis
     if scope.isActive { cache.chats.put(span) }
     show()
   }
