@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	mathrand "math/rand/v2"
 	"strings"
 	"sync"
 	"time"
@@ -21,6 +22,8 @@ import (
 const (
 	createLeaseDir = "running/create"
 	pruneLeaseDir  = "running/prune"
+	// turnLeaseDir has the lease of the one scheduler that may make a backup; see [Archive.TakeTurn].
+	turnLeaseDir = "running/turn"
 	// renewInterval is how often a lease is rewritten.
 	renewInterval = time.Minute
 	// leaseTTL is how far a lease's timestamp may be from now, in either direction, before the lease is expired.
@@ -54,7 +57,7 @@ func (l *lease) check(ctx context.Context) error {
 }
 
 // acquire writes a lease into ownDir, and renews the lease until it is released. acquire fails with [ErrBusy] if
-// otherDir has a valid lease. It deletes the expired leases in otherDir.
+// otherDir has a valid lease besides this one. It deletes the expired leases in otherDir.
 func (a *Archive) acquire(ctx context.Context, ownDir, otherDir string) (*lease, error) {
 	l := &lease{location: a.location, name: ownDir + "/" + rand.Text()}
 	write := func() error { return a.location.Put(ctx, l.name, []byte(a.opts.Wall().UTC().Format(idLayout))) }
@@ -75,7 +78,7 @@ func (a *Archive) acquire(ctx context.Context, ownDir, otherDir string) (*lease,
 		renewing.Wait()
 		_ = a.location.Delete(context.WithoutCancel(ctx), l.name) // if this fails, the lease expires
 	}
-	expired, err := a.expiredLeases(ctx, otherDir)
+	expired, err := a.expiredLeases(ctx, otherDir, l.name)
 	for _, name := range expired {
 		if deleteErr := a.location.Delete(ctx, name); !errors.Is(deleteErr, fs.ErrNotExist) {
 			err = errors.Join(err, deleteErr)
@@ -88,19 +91,40 @@ func (a *Archive) acquire(ctx context.Context, ownDir, otherDir string) (*lease,
 	return l, nil
 }
 
+// TakeTurn excludes the other callers of TakeTurn until release is called. It fails with [ErrBusy] if another has the
+// turn, or is about to take it. Callers that collide all withdraw and try again after a random delay, so one gets it.
+func (a *Archive) TakeTurn(ctx context.Context) (release func(), _ error) {
+	for {
+		if _, err := a.expiredLeases(ctx, turnLeaseDir, ""); err != nil {
+			return nil, err
+		}
+		l, err := a.acquire(ctx, turnLeaseDir, turnLeaseDir)
+		if err == nil {
+			return l.release, nil
+		}
+		if errors.Is(err, ErrBusy) {
+			err = clock.Sleep(ctx, mathrand.N(time.Second))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
 // Writes reports whether a backup is in progress in the location.
 func (a *Archive) Writes(ctx context.Context) bool {
-	_, err := a.expiredLeases(ctx, createLeaseDir)
+	_, err := a.expiredLeases(ctx, createLeaseDir, "")
 	return errors.Is(err, ErrBusy)
 }
 
-// expiredLeases returns the names of the expired leases in dir. It returns [ErrBusy] if any lease there is still valid.
-func (a *Archive) expiredLeases(ctx context.Context, dir string) (expired []string, _ error) {
+// expiredLeases returns the names of the expired leases in dir. It returns [ErrBusy] if any lease there, other than
+// own, is still valid.
+func (a *Archive) expiredLeases(ctx context.Context, dir, own string) (expired []string, _ error) {
 	names, err := a.location.List(ctx, dir)
 	for _, name := range names {
 		text, err := a.location.Get(ctx, name)
 		switch {
-		case errors.Is(err, fs.ErrNotExist), strings.HasSuffix(name, tempSuffix):
+		case errors.Is(err, fs.ErrNotExist), strings.HasSuffix(name, tempSuffix), name == own:
 		case err != nil:
 			return nil, err
 		case a.opts.Wall().Sub(TimeOf(string(text))).Abs() < leaseTTL:

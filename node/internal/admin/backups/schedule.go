@@ -146,14 +146,39 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	}
 	s.running.Store(true)
 	defer s.running.Store(false)
-	m, err := archive.Create(ctx, s.source)
-	if err != nil {
+	m, err := s.createOnce(ctx, archive, status.Last)
+	if errors.Is(err, errOtherNode) {
+		return forgotten
+	} else if err != nil {
 		return err
 	}
 	status.Last = backup.TimeOf(m.ID)
 	s.logger.Info("backup created", "id", m.ID, "bytes", m.Bytes, "added", m.Added)
 	forgotten = s.remember(ctx, archive) // another node may have named a new location at the same time
 	return errors.Join(s.prune(ctx, archive, m.ID), m.CheckFiles(), forgotten)
+}
+
+// errOtherNode reports that another node is making the backup that was due, or has made it.
+var errOtherNode = errors.New("another node makes this backup")
+
+// createOnce makes the backup that follows the one from last. Several nodes can find it due at the same time, so the
+// inventory is read again while the others are excluded.
+func (s *Scheduler) createOnce(ctx context.Context, archive *backup.Archive, last time.Time) (*backup.Manifest, error) {
+	release, err := archive.TakeTurn(ctx)
+	if errors.Is(err, backup.ErrBusy) {
+		return nil, errOtherNode
+	} else if err != nil {
+		return nil, err
+	}
+	defer release()
+	inventory, err := archive.Inventory(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if s.lastBackup(inventory).After(last) {
+		return nil, errOtherNode
+	}
+	return archive.Create(ctx, s.source)
 }
 
 // mustWait reports whether the location may belong to the original of this cluster. That is so if it has another

@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
 // namedCluster has no shards.
@@ -78,6 +80,31 @@ func (h *hourly) run(keep, backups, want int) *Scheduler {
 	}
 	time.Sleep(time.Hour)
 	return s
+}
+
+// TestNodesMakeOneBackupTogether releases three schedulers that all found a backup due, at once or one after the other.
+func TestNodesMakeOneBackupTogether(t *testing.T) {
+	for _, apart := range slices.Repeat([]time.Duration{0, time.Second}, 20) {
+		withHourly(t, func(t *testing.T, h *hourly) {
+			h.run(9, 1, 1)
+			var nodes sync.WaitGroup
+			for i := range 3 {
+				s := h.scheduler(9, namedCluster{name: h.cluster}, false)
+				s.schedule.Remember = func(ctx context.Context, _ backup.Location) error {
+					return clock.Sleep(ctx, time.Second+time.Duration(i)*apart)
+				}
+				nodes.Go(func() {
+					if err := s.backUpIfDue(t.Context(), time.Hour, new(adminapi.BackupStatus)); err != nil {
+						t.Error(err)
+					}
+				})
+			}
+			nodes.Wait()
+			if names, err := h.place.List(t.Context(), "backups"); len(names) != 2 {
+				t.Errorf("%v apart, want one more backup: %v, %v", apart, names, err)
+			}
+		})
+	}
 }
 
 func TestScheduleWithAWrongClock(t *testing.T) {
