@@ -146,7 +146,7 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 	}
 	s.running.Store(true)
 	defer s.running.Store(false)
-	m, err := s.createOnce(ctx, archive, status.Last)
+	m, err := s.createOnce(ctx, archive, status.Last, minAge == 0)
 	if errors.Is(err, errOtherNode) {
 		return forgotten
 	} else if err != nil {
@@ -162,8 +162,12 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, statu
 var errOtherNode = errors.New("another node makes this backup")
 
 // createOnce makes the backup that follows the one from last. Several nodes can find it due at the same time, so the
-// inventory is read again while the others are excluded.
-func (s *Scheduler) createOnce(ctx context.Context, archive *backup.Archive, last time.Time) (*backup.Manifest, error) {
+// inventory is read again while the others are excluded. A request reaches only one node, which must not leave it to
+// another.
+func (s *Scheduler) createOnce(ctx context.Context, archive *backup.Archive, last time.Time, requested bool) (*backup.Manifest, error) {
+	if requested {
+		return archive.Create(ctx, s.source)
+	}
 	release, err := archive.TakeTurn(ctx)
 	if errors.Is(err, backup.ErrBusy) {
 		return nil, errOtherNode

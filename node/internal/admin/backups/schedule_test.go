@@ -107,6 +107,25 @@ func TestNodesMakeOneBackupTogether(t *testing.T) {
 	}
 }
 
+func TestRequestedBackupNeedsNoTurn(t *testing.T) {
+	withHourly(t, func(t *testing.T, h *hourly) {
+		s := h.run(9, 1, 1)
+		archive, err := s.open(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		release, err := archive.TakeTurn(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer release()
+		err = s.backUpIfDue(t.Context(), 0, new(adminapi.BackupStatus))
+		if listed := s.describe().Backups; err != nil || len(listed) != 2 {
+			t.Errorf("want one more backup: %+v, %v", listed, err)
+		}
+	})
+}
+
 func TestScheduleWithAWrongClock(t *testing.T) {
 	withHourly(t, func(_ *testing.T, h *hourly) {
 		h.run(2, 3, 2)
