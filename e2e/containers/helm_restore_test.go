@@ -94,7 +94,9 @@ func TestHelmRehearsal(t *testing.T) {
 
 		r.pods[0].exec("operator", "key", "create", "ann")
 		said, err := r.pods[0].command("backup", "schedule", location, "--every", "6h").CombinedOutput()
-		r.check(err)
+		if err != nil {
+			r.t.Fatalf("backup schedule: %v\n%s", err, said)
+		}
 		passphrase := filepath.Join(r.dir, "passphrase")
 		r.check(os.WriteFile(passphrase, regexp.MustCompile(`\b[A-Z2-7]{26}\b`).Find(said), 0o400))
 		r.await("a scheduled backup", func() error {

@@ -67,7 +67,11 @@ func (h *BackupSchedule) start(rw http.ResponseWriter, r *http.Request) {
 }
 
 func (h *BackupSchedule) call(ctx context.Context, to wire.NodeID, request backups.Request) (backups.Response, error) {
-	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
+	timeout := changeTimeout
+	if request.Check != nil {
+		timeout = backups.WriteCheckTimeout + peer.StatusTimeout // so that the check's own error arrives
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return peer.Call[backups.Response](ctx, h.send, to, route.MethodBackups, request)
 }

@@ -15,9 +15,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkTimeout bounds the test of a backup location. It is shorter than the RPC timeout, so that the caller receives
-// the test's own error instead of an RPC timeout.
+// checkTimeout bounds a short visit to a backup location. It is shorter than the RPC timeout, so that the caller receives
+// the visit's own error instead of an RPC timeout.
 const checkTimeout = 6 * time.Second
+
+// WriteCheckTimeout bounds [Request.Check]. That also derives the location's keys from the passphrase, which can take a
+// busy machine longer than checkTimeout.
+const WriteCheckTimeout = 20 * time.Second
 
 // fewManual is how many manual backups in a schedule's location are never worth a warning.
 const fewManual = 7
@@ -163,7 +167,7 @@ func (j *Jobs) check(ctx context.Context, s *Scheduler) error {
 	if j.Configured != nil && filepath.Clean(j.Configured.schedule.Destination) == filepath.Clean(s.schedule.Destination) {
 		return errors.New("[backup] in its configuration already writes there, and each schedule would delete the other's backups")
 	}
-	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	ctx, cancel := context.WithTimeout(ctx, WriteCheckTimeout)
 	defer cancel()
 	archive, err := s.open(ctx)
 	if err != nil {

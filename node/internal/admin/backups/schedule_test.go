@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"log/slog"
 	"slices"
@@ -122,6 +123,23 @@ func TestRequestedBackupNeedsNoTurn(t *testing.T) {
 		err = s.backUpIfDue(t.Context(), 0, new(adminapi.BackupStatus))
 		if listed := s.describe().Backups; err != nil || len(listed) != 2 {
 			t.Errorf("want one more backup: %+v, %v", listed, err)
+		}
+	})
+}
+
+func TestCheckWaitsForASlowKeyDerivation(t *testing.T) {
+	withHourly(t, func(t *testing.T, h *hourly) {
+		for took, want := range map[time.Duration]error{15 * time.Second: nil, time.Minute: context.DeadlineExceeded} {
+			s := h.scheduler(1, namedCluster{name: h.cluster}, false)
+			s.schedule.Open = func(ctx context.Context, o backup.Options) (*backup.Archive, error) {
+				if err := clock.Sleep(ctx, took); err != nil {
+					return nil, err
+				}
+				return backup.Open(ctx, h.place, o)
+			}
+			if err := new(Jobs).check(t.Context(), s); !errors.Is(err, want) {
+				t.Errorf("opening took %v: %v, want %v", took, err, want)
+			}
 		}
 	})
 }
