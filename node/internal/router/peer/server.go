@@ -1,6 +1,7 @@
 package peer
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -54,17 +55,17 @@ func (s *Server) Call(from wire.NodeID, method uint8, body []byte, reply func([]
 	case m.Inline != nil:
 		m.Inline(body, reply)
 	case m.Handle != nil:
-		s.start(m.Handle, from, body, reply)
+		s.start(m, from, body, reply)
 	default:
 		reply(nil, wire.Errorf(wire.CodeInvalid, "", "node %s does not know method %d", s.Self, method))
 	}
 }
 
-func (s *Server) start(handle Handler, from wire.NodeID, body []byte, reply func([]byte, error)) {
+func (s *Server) start(m Method, from wire.NodeID, body []byte, reply func([]byte, error)) {
 	started := s.Tasks.GoPooled(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), s.Timeout)
+		ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(m.Timeout, s.Timeout))
 		defer cancel()
-		reply(handle(ctx, from, body))
+		reply(m.Handle(ctx, from, body))
 	})
 	if !started {
 		reply(nil, ErrNotServing(s.Self))

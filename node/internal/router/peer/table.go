@@ -1,5 +1,7 @@
 package peer
 
+import "time"
+
 // Callers says which nodes may make an RPC. Each value allows all the nodes that the previous values allow.
 type Callers uint8
 
@@ -26,6 +28,8 @@ type Method struct {
 	// Handle runs in a goroutine of its own, with a timeout. The transport (package mux) limits how many requests
 	// another node can have open.
 	Handle Handler
+	// Timeout replaces the [Server]'s timeout for Handle, unless it is zero.
+	Timeout time.Duration
 	// Inline runs in the order in which the other node sent its requests, and must not block.
 	Inline func(body []byte, reply func([]byte, error))
 	Stream StreamHandler
