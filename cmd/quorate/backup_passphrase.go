@@ -118,7 +118,7 @@ func (c *backupPassphraseCmd) replaceKept(ctx context.Context, e *env, next stri
 	var now node.Backups
 	err := flags.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/cluster/backups"}, &now)
 	if s := now.Schedule; err == nil && s != nil && s.KeptPassphrase && backup.Absolute(s.To) == backup.Absolute(c.Dir) {
-		err = flags.adminRequest(ctx, e, nodeRequest{method: http.MethodPut, path: schedulePath, body: node.NewBackupSchedule{BackupSchedule: *s, Passphrase: next}}, &now)
+		err = flags.adminRequest(ctx, e, putScheduleRequest(&node.NewBackupSchedule{BackupSchedule: *s, Passphrase: next}), &now)
 		if err == nil {
 			e.say("The cluster now keeps the new passphrase.")
 		}

@@ -49,6 +49,12 @@ func encryptionOf(s *node.BackupSchedule) string {
 	}
 }
 
+// putScheduleRequest returns the request that sets a schedule. It is slow, because the nodes check the location one
+// after the other, and each derives its keys.
+func putScheduleRequest(s *node.NewBackupSchedule) nodeRequest {
+	return nodeRequest{method: http.MethodPut, path: schedulePath, body: s, slow: true}
+}
+
 // putSchedule sets a schedule through send. If the location is new and the cluster has no passphrase, it supplies the
 // one in file, or else generates one. After a failed run it takes that run's passphrase, which kept returns, because
 // some node may have encrypted its location with it.
@@ -56,7 +62,7 @@ func encryptionOf(s *node.BackupSchedule) string {
 // It prints a generated passphrase before it sends it. Otherwise an interruption could leave backups that nobody can
 // restore.
 func putSchedule(e *env, s *node.NewBackupSchedule, file string, kept func() (string, error), send func(nodeRequest) error) error {
-	q := nodeRequest{method: http.MethodPut, path: schedulePath, body: s}
+	q := putScheduleRequest(s)
 	err := send(q)
 	if refused, ok := errors.AsType[*refusedError](err); !ok || refused.status != http.StatusPreconditionRequired {
 		return err

@@ -38,8 +38,17 @@ type nodeRequest struct {
 	user         string // the user to act as in the server API (the HTTP API for an app's back end); empty: the app
 	serverAPI    bool   // the path belongs to the server API, not the admin API
 	once         bool   // the request is not idempotent, so it is never resent after an unknown outcome
+	slow         bool   // the server may need the whole timeout, so that is not divided among the servers
 
 	respondedBy *string // if not nil, receives the base URL of the server that responded
+}
+
+// shares returns among how many of the servers the request's timeout is divided.
+func (q nodeRequest) shares(servers int) int {
+	if q.slow {
+		return 1
+	}
+	return min(servers, maxShares)
 }
 
 // pathSegment escapes an id for a URL's path. Unlike [url.PathEscape], it also escapes the ids "." and "..", which a
@@ -73,8 +82,8 @@ func (p profile) client() (*http.Client, error) {
 // early at a [refusedError] or a usage error. If q.once is set, it tries the next server only after a
 // [notStartedError].
 //
-// If the profile has more than maxShares servers, request first probes the servers, and sends the request to one that
-// responds.
+// If the profile has more servers than get a share of the timeout, request first probes the servers, and sends the
+// request to one that responds.
 func (p profile) request(ctx context.Context, q nodeRequest, into any) error {
 	hc, err := p.client()
 	if err != nil {
@@ -89,13 +98,13 @@ func (p profile) request(ctx context.Context, q nodeRequest, into any) error {
 	}
 	var errs []error
 	for probe := true; len(bases) > 0; {
-		i := 0
-		if probe && len(bases) > maxShares {
+		i, shares := 0, q.shares(len(bases))
+		if probe && len(bases) > shares {
 			i = firstResponding(ctx, hc, bases)
 			probe, i = i >= 0, max(i, 0)
 		}
 		base := bases[i]
-		answer, err := p.call(ctx, hc, base, q, min(len(bases), maxShares))
+		answer, err := p.call(ctx, hc, base, q, shares)
 		bases = slices.Delete(bases, i, i+1)
 		if err == nil {
 			if err = json.Unmarshal(answer, into); err == nil {
