@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// errPipeline is returned by a pipeline that was closed or has timed out. raft then continues without pipelining, and
-// later opens a new pipeline.
+// errPipeline is returned by a pipeline that was closed, has timed out or has stalled. raft then continues without
+// pipelining, and later opens a new pipeline.
 var errPipeline = errors.New("raftnet: pipeline ended")
 
 // pipeline sends appends to one follower without waiting for each response. It retransmits the appends, in order, until
@@ -85,6 +85,10 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	}
 	p.t.sawTerm(args.Term)
 	limitEntries(args, p.t.opts.MaxAppendBytes)
+	if p.stallsOnBacklog(args) {
+		p.end()
+		return nil, errPipeline
+	}
 	holdCommit(args, p.t.opts.Disk)
 	now := time.Now()
 	f := &appendFuture{args: args, resp: resp, start: now, sent: now, round: now, done: make(chan struct{})}
@@ -106,6 +110,19 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	}
 	p.pause(args)
 	return f, nil
+}
+
+// stallsOnBacklog reports whether nothing is in flight, although this append and the next leave committed entries unsent.
+// raft gives a pipeline one append for each new entry or CommitTimeout, so an idle leader would send about 100 entries
+// a second. Without a pipeline, raft sends the whole backlog, one append after the other. A leadership
+// transfer triggers the appends itself, and would fail if the pipeline ended.
+func (p *pipeline) stallsOnBacklog(args *raft.AppendEntriesRequest) bool {
+	if lastIndexOf(args)+uint64(len(args.Entries)) >= args.LeaderCommitIndex || p.t.hurry.Load() > 0 {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.mu.flying) == 0
 }
 
 // register adds the append to those in flight, and returns its first ID.

@@ -1,11 +1,14 @@
 package raftnet
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/quorate/quorate/virtual"
 )
 
 // TestFollowerCatchesUpOverASlowLink has a backlog that takes 40 s at the link's rate. The follower returns before its
@@ -36,10 +39,64 @@ func TestFollowerCatchesUpOverALongLink(t *testing.T) {
 	})
 }
 
-// leaveBehind isolates a follower, and commits entries without it, ten at a time.
+// TestFollowerCatchesUpWithAnIdleLeader commits the backlog while raft retries an earlier, short append. When that is
+// answered, raft opens a pipeline. Through it, the backlog would take two minutes.
+func TestFollowerCatchesUpWithAnIdleLeader(t *testing.T) {
+	withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
+		follower := g.leaveBehind(l, 10, 5000)
+		time.Sleep(5 * time.Second)
+		g.commit(l, 10_000, 10)
+		g.catchesUp(follower, l, 5*time.Second)
+	})
+}
+
+func TestPipelineEndsOnABacklog(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		commit          uint64
+		inFlight, hurry int
+		want            error
+	}{
+		{name: "the next append has the rest", commit: 12},
+		{name: "more is left", commit: 13, want: errPipeline},
+		{name: "an append is in flight", commit: 13, inFlight: 1},
+		{name: "a leadership transfer", commit: 13, hurry: 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) {
+				leader := New("n1", 0, end{newNetwork(1), "n1"}, Options{})
+				defer leader.Close()
+				leader.Hurry(c.hurry)
+				p, _ := leader.AppendEntriesPipeline("n2", "n2")
+				defer p.Close()
+				send := func(commit uint64) error {
+					args := &raft.AppendEntriesRequest{Term: 1, PrevLogEntry: 10, Entries: []*raft.Log{{Index: 11}}, LeaderCommitIndex: commit}
+					_, err := p.AppendEntries(args, &raft.AppendEntriesResponse{})
+					return err
+				}
+				for range c.inFlight {
+					if err := send(10); err != nil {
+						t.Fatal(err)
+					}
+				}
+				if err := send(c.commit); !errors.Is(err, c.want) {
+					t.Errorf("AppendEntries: %v, want %v", err, c.want)
+				}
+			})
+		})
+	}
+}
+
+// leaveBehind isolates a follower, and commits entries without it.
 func (g *group) leaveBehind(l *replica, entries, entryBytes int) *replica {
 	follower := g.others(l.id)[0]
 	g.net.isolate(follower, g.others(follower)...)
+	g.commit(l, entries, entryBytes)
+	return g.nodes[follower]
+}
+
+// commit commits entries, ten at a time.
+func (g *group) commit(l *replica, entries, entryBytes int) {
 	for range entries / 10 {
 		var last raft.ApplyFuture
 		for range 10 {
@@ -49,7 +106,6 @@ func (g *group) leaveBehind(l *replica, entries, entryBytes int) *replica {
 			g.t.Fatal(err)
 		}
 	}
-	return g.nodes[follower]
 }
 
 // catchesUp heals the network, and checks that the follower then gets all of the leader's commands in time.
