@@ -29,6 +29,7 @@ type pipeline struct {
 		sync.Mutex
 		flying []*appendFuture // in the order of sending
 		acked  ackedAppend
+		active time.Time // when the pipeline was opened, or an append last completed
 		timer  *time.Timer
 		armed  bool
 		ended  bool
@@ -53,14 +54,16 @@ var _ raft.AppendPipeline = (*pipeline)(nil)
 
 // AppendEntriesPipeline returns a pipeline to a node.
 func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
-	return &pipeline{
+	p := &pipeline{
 		t: t, to: wire.NodeID(target),
 		slots: make(chan struct{}, t.opts.MaxInFlight),
 		// raft drains this channel promptly. If raft falls so far behind that the channel might fill up, AppendEntries
 		// fails.
 		done:  make(chan raft.AppendFuture, 4*t.opts.MaxInFlight),
 		ended: make(chan struct{}),
-	}, nil
+	}
+	p.mu.active = time.Now()
+	return p, nil
 }
 
 // Consumer returns the channel of completed appends.
@@ -112,17 +115,19 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	return f, nil
 }
 
-// stallsOnBacklog reports whether nothing is in flight, although this append and the next leave committed entries unsent.
-// raft gives a pipeline one append for each new entry or CommitTimeout, so an idle leader would send about 100 entries
-// a second. Without a pipeline, raft sends the whole backlog, one append after the other. A leadership
-// transfer triggers the appends itself, and would fail if the pipeline ended.
+// stallsOnBacklog reports whether the pipeline has been empty for a while, although this append and the next leave
+// committed entries unsent. raft gives a pipeline one append for each new entry or CommitTimeout, so an idle leader would
+// send about 100 entries a second. Without a pipeline, raft sends the whole backlog, one append in each round trip.
+//
+// A busy leader keeps its pipeline, because that rate might be too low for a distant follower. So does a leadership
+// transfer, which triggers the appends itself, and would fail if the pipeline ended.
 func (p *pipeline) stallsOnBacklog(args *raft.AppendEntriesRequest) bool {
 	if lastIndexOf(args)+uint64(len(args.Entries)) >= args.LeaderCommitIndex || p.t.hurry.Load() > 0 {
 		return false
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return len(p.mu.flying) == 0
+	return len(p.mu.flying) == 0 && time.Since(p.mu.active) >= p.t.opts.Round/3
 }
 
 // register adds the append to those in flight, and returns its first ID.
@@ -172,7 +177,7 @@ func (p *pipeline) complete(f *appendFuture, err error) {
 	if err != nil {
 		*f.resp = raft.AppendEntriesResponse{}
 	}
-	p.mu.acked = ackOf(f)
+	p.mu.acked, p.mu.active = ackOf(f), time.Now()
 	p.offerSpare(f.args)
 	close(f.done)
 	if !mutant.On(mutant.AckBeforeCommit) || !f.resp.Success && len(p.done) < cap(p.done) { // a planted bug, see package mutant

@@ -43,6 +43,7 @@ func TestFollowerCatchesUpOverALongLink(t *testing.T) {
 // answered, raft opens a pipeline. Through it, the backlog would take two minutes.
 func TestFollowerCatchesUpWithAnIdleLeader(t *testing.T) {
 	withRunningGroup(t, 9, func(t *testing.T, g *group, l *replica) {
+		g.net.set(func() { g.net.mu.fifo = true })
 		follower := g.leaveBehind(l, 10, 5000)
 		time.Sleep(5 * time.Second)
 		g.commit(l, 10_000, 10)
@@ -54,13 +55,15 @@ func TestPipelineEndsOnABacklog(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		commit          uint64
+		wait            time.Duration
 		inFlight, hurry int
 		want            error
 	}{
-		{name: "the next append has the rest", commit: 12},
-		{name: "more is left", commit: 13, want: errPipeline},
-		{name: "an append is in flight", commit: 13, inFlight: 1},
-		{name: "a leadership transfer", commit: 13, hurry: 1},
+		{name: "the next append has the rest", commit: 12, wait: 500 * time.Millisecond},
+		{name: "more is left", commit: 13, wait: 500 * time.Millisecond, want: errPipeline},
+		{name: "a busy leader, whose distant follower needs the pipeline", commit: 13, wait: 200 * time.Millisecond},
+		{name: "an append is in flight", commit: 13, wait: 500 * time.Millisecond, inFlight: 1},
+		{name: "a leadership transfer", commit: 13, wait: 500 * time.Millisecond, hurry: 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			virtual.Test(t, func(t *testing.T) {
@@ -79,6 +82,7 @@ func TestPipelineEndsOnABacklog(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
+				time.Sleep(c.wait)
 				if err := send(c.commit); !errors.Is(err, c.want) {
 					t.Errorf("AppendEntries: %v, want %v", err, c.want)
 				}
