@@ -81,6 +81,7 @@ func TestImportedFileIsAsProtectedAsItsMessage(t *testing.T) {
 }
 
 func TestImportedPeopleAsUsersSeeThem(t *testing.T) {
+	const deviceChangeDelay = 10 * time.Second // for which a node caches a user's devices; see docs/reference/limits.md
 	playWithPhone(t, 3, nil, func(s *lockScreen) {
 		const device = `{"type":"device","user":"tom","id":"apple","name":"iphone","service":"apns","token":"00ff"`
 		people := fmt.Sprintf(`
@@ -114,11 +115,13 @@ func TestImportedPeopleAsUsersSeeThem(t *testing.T) {
 		s.same(ann.chats(), []string{"Tommy:0"})
 
 		pair := ann.pair("tom")
+		s.after(deviceChangeDelay) // so that the next message fills the cache anew
 		ann.say(pair, "one")
 		s.one()
 		s.importRecords(loader.Batch{Import: first.Import + 1}, "dd", `
 {"type":"device","user":"tom","id":"apple","deleted":true}
 {"type":"friend","user":"ann","friend":"tom","deleted":true}`)
+		s.after(deviceChangeDelay)
 		ann.say(pair, "two")
 		s.shows()
 		s.same(ann.chats(), []string{"Tom:0"})
@@ -131,7 +134,7 @@ func TestImportedPeopleAsUsersSeeThem(t *testing.T) {
 		if strings.Contains(s.exportedLines(), "11ee") {
 			t.Error("the export has a device that was signed out")
 		}
-		s.after(time.Minute) // the node has cached that Tom has no device
+		s.after(deviceChangeDelay)
 		ann.say(pair, "three")
 		s.shows()
 		s.importRecords(loader.Batch{}, "k", other)
